@@ -751,6 +751,13 @@
                   <exclude>io.arewealive.snmp.mib</exclude>
                   <exclude>io.arewealive.snmp.trap</exclude>
                   <exclude>io.arewealive.snmp.tree</exclude>
+                  <!-- Breaking changes; CHANGELOG.md has their upgrade step. -->
+                  <exclude>io.arewealive.status.NodeStatus</exclude>
+                  <exclude>io.arewealive.Awa#healthCheck(java.lang.String,io.arewealive.health.HealthOptions,io.arewealive.health.HealthCheck)</exclude>
+                  <exclude>io.arewealive.Awa#healthReporter(java.lang.String,io.arewealive.health.HealthOptions)</exclude>
+                  <exclude>io.arewealive.Awa#setTag(java.lang.String,java.lang.String)</exclude>
+                  <exclude>io.arewealive.Awa#removeTag(java.lang.String)</exclude>
+                  <exclude>io.arewealive.Awa#addPeerListener(io.arewealive.status.PeerListener)</exclude>
                 </excludes>
                 <!-- Supertypes from libraries. -->
                 <ignoreMissingClasses>true</ignoreMissingClasses>

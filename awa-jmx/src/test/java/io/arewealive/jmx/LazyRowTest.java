@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.util.Objects;
 import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.CompositeDataSupport;
 import javax.management.openmbean.InvalidKeyException;
@@ -32,7 +33,7 @@ class LazyRowTest {
         assertEquals(complete.toString(), rows[0].toString());
         assertNotEquals(rows[1], rows[0]);
         for (String column : complete.getCompositeType().keySet()) {
-            assertEquals(complete.get(column), rows[0].get(column));
+            assertTrue(Objects.deepEquals(complete.get(column), rows[0].get(column)), column);
         }
         assertEquals(complete.values().size(), rows[0].values().size());
         assertTrue(rows[0].containsKey("name") && rows[0].containsValue("web-1"));

@@ -127,8 +127,7 @@ class NodeCommandsTest extends CommandTestBase {
                         false,
                         true,
                         false)));
-        assertTrue(
-                awa.run("maintenance", "on", "web-1").err().contains("ends earlier if this instance stops cleanly"));
+        assertTrue(awa.run("maintenance", "on", "web-1").err().contains("ends earlier if this instance stops cleanly"));
         String cluster = awa.run("maintenance", "on", "--all").out();
         assertTrue(cluster.startsWith("the cluster is in maintenance until "), cluster);
         String json = awa.run("maintenance", "on", "db-2", "--json").out();

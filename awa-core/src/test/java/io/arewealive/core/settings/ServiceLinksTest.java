@@ -57,7 +57,7 @@ class ServiceLinksTest {
                 withServices.warnings().stream()
                         .map(problem -> problem.key())
                         .filter(key -> !key.matches(
-                                "AWA_(SERVICES|MACHINES)_.*")) // any such name may be that of a monitored service
+                                "AWA_(SERVICES|MACHINES|NODE_TAGS)_.*")) // users choose the rest of these names
                         .sorted()
                         .toList());
     }

@@ -119,7 +119,7 @@ class LauncherBesideApplicationIT {
             awaitStatus(1, "degraded on web-1: 7 orders wait");
 
             first.close();
-            awaitStatus(2, "no instance of the application");
+            awaitStatus(2, "no application instance is running");
 
             startInstance("web-2", true);
             awaitStatus(0, "web-2");

@@ -73,9 +73,8 @@ final class NodeViews {
                     .next();
             for (Object each : (Object[]) beans.getAttribute(cluster, "Nodes")) {
                 var node = (CompositeData) each;
-                states.put(
-                        (String) node.get("name"),
-                        new State((String) node.get("status"), Instant.parse((String) node.get("since"))));
+                states.put((String) node.get("name"), new State((String) node.get("status"), Instant.parse((String)
+                        node.get("since"))));
             }
         }
         return states;

@@ -65,7 +65,10 @@ final class HealthMeters {
                 health,
                 status.nodes().stream()
                         .map(node -> Tags.of(
-                                NODE, node.name(), "health", node.info().health().word())));
+                                NODE,
+                                node.name(),
+                                "health",
+                                node.info().health().word())));
         update(
                 releases,
                 status.nodes().stream()

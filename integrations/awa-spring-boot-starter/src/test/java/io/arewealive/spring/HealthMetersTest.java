@@ -24,8 +24,8 @@ class HealthMetersTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
-    private volatile ClusterStatus status = Statuses.cluster(List.of(
-                    instance("web-1", HealthState.UP, "1.4.1"), instance("web-2", HealthState.DOWN, "1.4.2")))
+    private volatile ClusterStatus status = Statuses.cluster(
+                    List.of(instance("web-1", HealthState.UP, "1.4.1"), instance("web-2", HealthState.DOWN, "1.4.2")))
             .with(
                     Section.HEALTH_CHECKS,
                     List.of(

@@ -84,7 +84,15 @@ class DrainTest {
         cluster.run(PAUSE);
         cluster.join(
                 new Node(
-                        LocalCluster.id(9), "n1", "127.0.0.1", 7809, Lifetime.EPHEMERAL, Votes.AUTO, false, true, false),
+                        LocalCluster.id(9),
+                        "n1",
+                        "127.0.0.1",
+                        7809,
+                        Lifetime.EPHEMERAL,
+                        Votes.AUTO,
+                        false,
+                        true,
+                        false),
                 false);
         cluster.run(SOON.multipliedBy(5));
 

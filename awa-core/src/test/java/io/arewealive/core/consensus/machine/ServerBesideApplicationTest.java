@@ -137,7 +137,8 @@ class ServerBesideApplicationTest {
     }
 
     private boolean hasMarker() {
-        return cluster.host(1).keyChanges.stream().anyMatch(change -> change.key().equals("awa/has-applications"));
+        return cluster.host(1).keyChanges.stream()
+                .anyMatch(change -> change.key().equals("awa/has-applications"));
     }
 
     private List<String> reported() {

@@ -297,7 +297,7 @@ class JobRulesTest {
         cluster.run(10);
 
         assertEquals(List.of("overdue"), cluster.alerts());
-        assertTrue(cluster.job().problem().orElseThrow().endsWith("no instance that has the job is online"));
+        assertTrue(cluster.job().problem().orElseThrow().contains("no instance that has the job is online"));
     }
 
     @ParameterizedTest

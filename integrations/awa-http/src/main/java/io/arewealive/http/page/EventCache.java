@@ -5,6 +5,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.event.Events;
 import io.arewealive.internal.AlertDetails;
+import io.arewealive.internal.EventTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -104,7 +105,9 @@ final class EventCache {
      * job has been failing.
      */
     private static boolean isForAvailability(Event event) {
-        return FOR_AVAILABILITY.contains(event.type()) || isJobAlert(event);
+        return FOR_AVAILABILITY.contains(event.type())
+                || isJobAlert(event)
+                || event.details().containsKey(EventTimes.LOSS_OBSERVED);
     }
 
     private static boolean isJobAlert(Event event) {

@@ -60,7 +60,8 @@ final class FaultRounds implements Callable<List<Double>> {
             long partMillis = group.pollingPeriod().toMillis() / size;
             for (int part = 0; part < size; part++) {
                 SpringProcess victim = instances.get((round + part) % size);
-                long delayMillis = part * partMillis + ThreadLocalRandom.current().nextLong(partMillis);
+                long delayMillis =
+                        part * partMillis + ThreadLocalRandom.current().nextLong(partMillis);
                 injections.add(() -> measure(victim, delayMillis));
             }
         } else {

@@ -162,8 +162,9 @@ public final class StatusBuilder {
         NodeId id = node.id();
         Optional<Peer> peer = context.liveness().peer(id);
         Optional<NodeCondition> adopted = context.recordedAbsence(id);
-        NodeState state =
-                adopted.map(NodeCondition::state).or(() -> peer.map(Peer::state)).orElse(NodeState.UNKNOWN);
+        NodeState state = adopted.map(NodeCondition::state)
+                .or(() -> peer.map(Peer::state))
+                .orElse(NodeState.UNKNOWN);
         Optional<NodeFacts> facts = context.peers().factsOf(id);
         boolean isDistant = !context.liveness().isMonitored(id);
         Optional<RoundTrip> reach = peer.filter(Peer::isExpected)
