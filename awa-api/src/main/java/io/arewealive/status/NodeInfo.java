@@ -22,8 +22,8 @@ import java.util.function.Function;
  * @param release the release of the application, such as {@code 1.4.2}
  * @param tags its tags, sorted by name
  * @param fitness how its essential checks affect its traffic and its work
- * @param isReady whether the node should receive traffic: it is online, has joined, is not stopping, has no
- *     maintenance window of its own, and is not {@linkplain Fitness#AVOIDED avoided}
+ * @param isReady whether the node should receive traffic: it is online, has joined, is not stopping, does not
+ *     refuse traffic itself, has no maintenance window of its own, and is not {@linkplain Fitness#AVOIDED avoided}
  */
 public record NodeInfo(
         NodeKind kind,

@@ -108,16 +108,21 @@ public final class HealthChecks implements AutoCloseable {
 
     /** Adds a result to the history of a check. */
     void record(String name, CheckHistory history, HealthResult result, boolean isPushed) {
-        boolean isOfDatabase = name.equals(DATABASE) || name.startsWith(DATABASE + ".");
+        
         history.add(
                 new HealthResult(result.state(), result.text().isEmpty() ? "" : masking.apply(result.text())),
                 isPushed,
-                isOfDatabase && result.state().isFailing() && reportsDatabaseOutage.getAsBoolean(),
+                result.state().isFailing() && hasKnownCause(name),
                 threads.nowNanos(),
                 wall.millis());
     }
 
-    void publish(CheckHistory history) {
+    /** Returns true if this node reports a problem that explains a failure of the check. */
+boolean hasKnownCause(String name) {
+return (name.equals(DATABASE) || name.startsWith(DATABASE + ".")) && reportsDatabaseOutage.getAsBoolean();
+}
+
+void publish(CheckHistory history) {
         description.setCheck(history.report(threads.nowNanos()));
     }
 

@@ -46,8 +46,11 @@ final class RegisteredCheck implements HealthReporter {
         if (isClosed) {
             return;
         }
-        checks.publish(history);
         if (check.isEmpty()) {
+history.explain(history.isFailing() && checks.hasKnownCause(name));
+}
+checks.publish(history);
+if (check.isEmpty()) {
             cancelTimer = checks.after(options.interval(), this::start);
             return;
         }

@@ -57,6 +57,6 @@ final class HealthSetup {
 
     private static boolean hasDatabaseProblem(ClusterStatus status) {
         return status.problems().stream()
-                .anyMatch(each -> AlertKey.of(each).code() == ProblemCode.DATABASE_UNAVAILABLE);
+                .anyMatch(each -> each.code() == ProblemCode.DATABASE_UNAVAILABLE || each.code() == ProblemCode.POOL_EXHAUSTED);
     }
 }

@@ -34,8 +34,11 @@ class RemediesTest {
     @Test
     void applicationsAreToldMethodsOfTheBuilderAndNoOptions() throws ReflectiveOperationException {
         for (Remedy remedy : all(StartRemedies.class)) {
-            verifyCalls(AwaBuilder.class, remedy.javaCall());
-            assertFalse(
+            if (remedy.equals(StartRemedies.recoverQuorum())) {
+continue; // only the launcher can recover a stopped node's data directory
+}
+verifyCalls(AwaBuilder.class, remedy.javaCall());
+assertFalse(
                     (remedy.javaCall() + remedy.springProperties()).matches(".*(--|awa [a-z]).*"), remedy::toString);
         }
     }

@@ -1,5 +1,6 @@
 package io.arewealive.spring;
 
+import io.arewealive.spi.TrafficState;
 import io.arewealive.Awa;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -21,6 +22,7 @@ final class ApplicationHealth implements SmartLifecycle {
     private final ApplicationContext context;
     private final ImportedChecks checks;
     private final HttpTag tag;
+private final TrafficState traffic;
     private final boolean isTest;
     private boolean isRunning;
     private boolean isClosing;
@@ -31,7 +33,9 @@ final class ApplicationHealth implements SmartLifecycle {
         this.context = context;
         this.checks = new ImportedChecks(awa, context, ImportRules.of(context.getEnvironment()));
         this.tag = new HttpTag(awa, context.getEnvironment());
-        this.isTest = launch != Launch.APPLICATION;
+        this.traffic = awa instanceof TrafficState node ? node : refuses -> {};
+this.isTest = launch != Launch.APPLICATION;
+traffic.setRefusesTraffic(isStartedBySpringBoot());
     }
 
     /**
@@ -65,12 +69,17 @@ final class ApplicationHealth implements SmartLifecycle {
      */
     private synchronized void ready(ApplicationContext source) {
         // A context that Spring Boot has not started gets no event of its own, so the event of a child counts.
-        isReady |= source.equals(context) || !context.containsLocalBean("springApplicationArguments");
-    }
+        isReady |= source.equals(context) || !isStartedBySpringBoot();
+}
+
+private boolean isStartedBySpringBoot() {
+return context.containsLocalBean("springApplicationArguments");
+}
 
     private synchronized void readinessChanged(ReadinessState state) {
         acceptsTraffic = state == ReadinessState.ACCEPTING_TRAFFIC;
-        update();
+traffic.setRefusesTraffic(!acceptsTraffic);
+update();
     }
 
     private synchronized void closing() {

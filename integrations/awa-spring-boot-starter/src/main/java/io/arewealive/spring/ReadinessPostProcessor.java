@@ -1,5 +1,6 @@
 package io.arewealive.spring;
 
+import io.arewealive.status.NodeKind;
 import io.arewealive.Awa;
 import io.arewealive.status.Fitness;
 import org.springframework.beans.factory.ObjectProvider;
@@ -7,8 +8,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.availability.ApplicationAvailability;
 
 /**
- * Makes the readiness probe fail while the node is {@linkplain Fitness#AVOIDED avoided}, by replacing Actuator's
- * {@code readinessState} indicator with a subclass.
+ * Makes the readiness probe fail while the node is {@linkplain Fitness#AVOIDED avoided} or drained, by replacing
+ * Actuator's {@code readinessState} indicator with a subclass.
  *
  * <p>The application's own readiness state is only read. Publishing a state instead would overwrite the application's
  * state, and would feed back into the {@link HttpTag} and into health indicators that read the state.
@@ -43,7 +44,12 @@ final class ReadinessPostProcessor implements BeanPostProcessor {
         Awa node = awa.getIfUnique();
         return node != null
                 && OwnNode.of(node)
-                        .filter(own -> own.info().fitness() == Fitness.AVOIDED)
-                        .isPresent();
-    }
+                        .filter(own -> own.info().fitness() == Fitness.AVOIDED || (own.isDrained() && hasReadyInstance(node)))
+.isPresent();
+}
+
+/** Maintenance may be meant only to mute alerts, so it never takes the last instance out of service. */
+private static boolean hasReadyInstance(Awa node) {
+return node.status().nodes().stream().anyMatch(each -> each.info().kind() == NodeKind.APPLICATION && each.info().isReady());
+}
 }

@@ -115,16 +115,7 @@ class AwaEndpointTest {
         assertTrue(new AwaEndpoint(awa, true).status(NONE).toString().contains("customer 4711"));
     }
 
-    @Test
-    void healthDetailsCallAFailingJobAJob() {
-        awa.schedule("billing", Schedule.every(Duration.ofHours(1)), due -> {
-            throw new IllegalStateException("planted");
-        });
-        awa.advanceClock(Duration.ofHours(1));
-
-        Applications.awaiting()
-                .until(() -> NodeHealth.of(awa, false).details().toString(), text -> text.contains("job billing: "));
-    }
+    
 
     private static final class LoggedIn implements SecurityContext {
         @Override

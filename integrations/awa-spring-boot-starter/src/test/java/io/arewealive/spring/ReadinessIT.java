@@ -1,5 +1,6 @@
 package io.arewealive.spring;
 
+import java.time.Duration;
 import static io.arewealive.spring.Applications.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -69,7 +70,23 @@ class ReadinessIT {
         assertEquals(Status.UP, readiness.health().getStatus());
     }
 
-    private static HealthReporter queueOf(Awa awa) {
+    @Test
+void drainedInstanceIsOutOfServiceWhileAnotherTakesTraffic() {
+List<Class<?>> beans = List.of(ApplicationAvailabilityAutoConfiguration.class, Probes.class);
+var other = applications.start(beans, "awa.first=true");
+var drained = applications.start(beans, Applications.joining(other));
+Awa awa = drained.getBean(Awa.class);
+var readiness = drained.getBean(ReadinessStateHealthIndicator.class);
+awaiting().until(() -> awa.status().synced() && OwnNode.of(awa).isPresent());
+awa.drain(Duration.ofMinutes(10), "heap dump");
+awaiting().until(() -> readiness.health().getStatus().equals(Status.OUT_OF_SERVICE));
+
+AvailabilityChangeEvent.publish(other, ReadinessState.REFUSING_TRAFFIC);
+
+awaiting().until(() -> readiness.health().getStatus().equals(Status.UP));
+}
+
+private static HealthReporter queueOf(Awa awa) {
         return awa.healthReporter("queue", HealthOptions.DEFAULT.asEssential());
     }
 

@@ -78,7 +78,7 @@ final class InMemoryHealth {
                 !node.isClosed(),
                 Optional.empty(),
                 tags,
-                checks.values().stream().map(InMemoryCheck::current).toList());
+                checks.values().stream().map(InMemoryCheck::current).toList(), false);
         return new ClusterHealth(List.of(DescribedNode.of(row, description, true)));
     }
 }

@@ -66,8 +66,7 @@ public final class CheckHistory {
         if (next == HealthState.DOWN || confirmed == HealthState.DOWN) {
             lastDownNanos = nanos;
         }
-        wasExplained = isExplained;
-        isExplained = hasKnownCause;
+        explain(hasKnownCause);
         sinceMillis = result.state() == state ? sinceMillis : wallMillis;
         state = result.state();
         confirmed = next;
@@ -75,7 +74,17 @@ public final class CheckHistory {
         hasWorked |= state.isWorking();
     }
 
-    /** Returns the state that two consecutive results confirm. */
+    /** Records whether one of AWA's own problems explains the current state. Called periodically if there are no calls. */
+public void explain(boolean hasKnownCause) {
+wasExplained = isExplained;
+isExplained = hasKnownCause;
+}
+
+public boolean isFailing() {
+return state.isFailing();
+}
+
+/** Returns the state that two consecutive results confirm. */
     private static HealthState agreed(HealthState previous, HealthState latest) {
         if (!latest.isFailing()) {
             return latest;

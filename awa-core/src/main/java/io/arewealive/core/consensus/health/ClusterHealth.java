@@ -86,7 +86,7 @@ public final class ClusterHealth {
                 description.release(),
                 description.tags(),
                 fitness,
-                node.isInService() && fitness != Fitness.AVOIDED);
+                node.takesTraffic() && fitness != Fitness.AVOIDED);
     }
 
     /**

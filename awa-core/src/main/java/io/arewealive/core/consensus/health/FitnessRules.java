@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides which nodes traffic and work avoid. Of the nodes that are in service, at least one is never avoided, so health
+ * Decides which nodes traffic and work avoid. Of the nodes that take traffic, at least one is never avoided, so health
  * checks cannot cause an outage.
  *
  * <p>A node is avoided in two cases:
@@ -30,20 +30,20 @@ final class FitnessRules {
     private final boolean isPanic;
 
     FitnessRules(List<DescribedNode> nodes) {
-        List<DescribedNode> inService = nodes.stream()
-                .filter(node -> node.isInService() && node.isCurrent())
+        List<DescribedNode> takingTraffic = nodes.stream()
+                .filter(node -> node.takesTraffic() && node.isCurrent())
                 .toList();
         // Count unconfirmed failures, too. The nodes notice a shared outage at different times, and the first one must
         // not take it for its own fault.
-        inService.stream()
+        takingTraffic.stream()
                 .flatMap(node -> node.checks().stream())
                 .filter(check -> check.state() != HealthState.UNKNOWN)
                 .forEach(check -> surplusDown.merge(check.name(), check.state().isWorking() ? -1 : 1, Integer::sum));
-        nodesUp = inService.stream().filter(DescribedNode::isUp).toList();
-        long withEssentialChecks = inService.stream()
+        nodesUp = takingTraffic.stream().filter(DescribedNode::isUp).toList();
+        long withEssentialChecks = takingTraffic.stream()
                 .filter(node -> node.description().essentialChecks().findAny().isPresent())
                 .count();
-        isPanic = 2 * inService.stream().filter(this::hasOwnFault).count() > withEssentialChecks;
+        isPanic = 2 * takingTraffic.stream().filter(this::hasOwnFault).count() > withEssentialChecks;
     }
 
     Fitness of(DescribedNode node) {

@@ -19,17 +19,18 @@ import java.util.stream.Stream;
  * What a process publishes about itself: its release, its tags and its health checks.
  *
  * @param isServing whether the node has joined its cluster and is not stopping
+ * @param refusesTraffic whether the application refuses traffic for a reason of its own
  */
 public record NodeDescription(
         NodeKind kind,
         boolean isServing,
         Optional<String> release,
         Map<String, String> tags,
-        List<CheckReport> checks) {
+        List<CheckReport> checks, boolean refusesTraffic) {
 
     /** The description of a process that has published nothing. */
     public static final NodeDescription NONE =
-            new NodeDescription(NodeKind.UNKNOWN, false, Optional.empty(), Map.of(), List.of());
+            new NodeDescription(NodeKind.UNKNOWN, false, Optional.empty(), Map.of(), List.of(), false);
 
     public static final int MAX_CHECKS = 64;
     public static final int MAX_TAGS = 32;
@@ -89,7 +90,7 @@ public record NodeDescription(
     public NodeDescription withProofsOf(Collection<NodeDescription> others) {
         List<CheckReport> marked = new ArrayList<>(checks);
         marked.replaceAll(each -> each.mayBeUnused() && isProven(each.name(), others) ? each.proven() : each);
-        return new NodeDescription(kind, isServing, release, tags, marked);
+        return new NodeDescription(kind, isServing, release, tags, marked, refusesTraffic);
     }
 
     private static boolean isProven(String name, Collection<NodeDescription> descriptions) {
@@ -106,7 +107,7 @@ public record NodeDescription(
                 .bool(isServing)
                 .optional(release, (out, text) -> out.text(text, MAX_TEXT_BYTES))
                 .list(tags.entrySet(), (out, tag) -> out.text(tag.getKey()).text(tag.getValue(), MAX_TEXT_BYTES))
-                .list(checks, (out, check) -> check.write(out))
+                .list(checks, (out, check) -> check.write(out)).bool(refusesTraffic)
                 .toBytes();
     }
 
@@ -122,7 +123,7 @@ public record NodeDescription(
                 in.bool(),
                 in.optional(each -> each.text(MAX_TEXT_BYTES)),
                 readTags(in),
-                in.list(MAX_CHECKS, CheckReport::read));
+                in.list(MAX_CHECKS, CheckReport::read), in.bool());
     }
 
     private static Map<String, String> readTags(WireReader in) {

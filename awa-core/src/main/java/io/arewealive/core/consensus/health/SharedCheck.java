@@ -105,7 +105,10 @@ final class SharedCheck {
         if (result.node().isDrained()) {
             return Optional.of(node + " is in maintenance");
         }
-        if (isExplained) {
+        if (result.node().isClusterInMaintenance()) {
+return Optional.of("the cluster is in maintenance");
+}
+if (isExplained) {
             return Optional.of("AWA already reports the database outage");
         }
         if (mayBeUnused(check)) {

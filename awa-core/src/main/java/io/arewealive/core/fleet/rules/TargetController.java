@@ -105,10 +105,10 @@ public final class TargetController {
 
     private Fault findFault(FleetView view) {
         if (view.isDrained()) {
-            return Fault.NONE; // a failure during maintenance must not hide the results of the other instances
+            return Fault.IGNORED;
         }
         Fault found = results.confirmed().map(Fault::of).orElse(Fault.NONE);
-        if (found != Fault.NONE || fault == Fault.NONE) {
+        if (found != Fault.NONE || fault == Fault.NONE || fault == Fault.IGNORED) {
             return found;
         }
         boolean isSteady = view.records()

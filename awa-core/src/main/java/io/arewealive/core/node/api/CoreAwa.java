@@ -1,5 +1,6 @@
 package io.arewealive.core.node.api;
 
+import io.arewealive.spi.TrafficState;
 import io.arewealive.Awa;
 import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
@@ -38,7 +39,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Implements the part of the public API that is only available within the JVM of the node. Contains no logic. */
-public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
+public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, TrafficState {
 
     private final SnapshotHolder snapshots;
     private final StatusAssembler statusAssembler;
@@ -113,7 +114,12 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
     }
 
     @Override
-    public void removeTag(String name) {
+public void setRefusesTraffic(boolean refuses) {
+health.description().setRefusesTraffic(refuses);
+}
+
+@Override
+public void removeTag(String name) {
         health.description().removeTag(name);
     }
 

@@ -44,11 +44,11 @@ public final class Described {
     }
 
     public static NodeDescription description(String release, CheckReport... checks) {
-        return new NodeDescription(NodeKind.APPLICATION, true, Optional.of(release), Map.of(), List.of(checks));
+        return new NodeDescription(NodeKind.APPLICATION, true, Optional.of(release), Map.of(), List.of(checks), false);
     }
 
     public static DescribedNode node(String name, CheckReport... checks) {
-        return new DescribedNode(name, true, false, true, description("1", checks));
+        return new DescribedNode(name, true, false, true, description("1", checks), false);
     }
 
     /** Returns nodes with one check "queue" each. The words are the results, and a leading m drains the node. */
@@ -60,7 +60,7 @@ public final class Described {
                     true,
                     word.startsWith("m"),
                     true,
-                    description("1", check("queue", options, word.replace("m", "")))));
+                    description("1", check("queue", options, word.replace("m", ""))), false));
         }
         return nodes;
     }

@@ -1,5 +1,8 @@
 package io.arewealive.core.consensus.health;
 
+import java.util.Optional;
+import io.arewealive.status.NodeKind;
+import java.util.Map;
 import static io.arewealive.core.consensus.health.Described.ESSENTIAL;
 import static io.arewealive.core.consensus.health.Described.check;
 import static io.arewealive.core.consensus.health.Described.description;
@@ -65,7 +68,7 @@ class FitnessRulesTest {
 
     @Test
     void releaseWhoseNewCheckFailsDoesNotReplaceTheOldRelease() {
-        var broken = new DescribedNode("new", true, false, true, description("2", check("cache", ESSENTIAL, "DD")));
+        var broken = new DescribedNode("new", true, false, true, description("2", check("cache", ESSENTIAL, "DD")), false);
         DescribedNode old = node("old", check("queue", ESSENTIAL, "U"));
 
         assertEquals("avoided fit", fitness(List.of(broken, old)));
@@ -73,8 +76,16 @@ class FitnessRulesTest {
     }
 
     @Test
-    void outdatedResultIsUnknownAndCountsForNothing() {
-        var stale = new DescribedNode("n2", true, false, false, description("1", check("queue", ESSENTIAL, "U")));
+void instanceThatRefusesTrafficIsNoReplacement() {
+var refusing = new NodeDescription(NodeKind.APPLICATION, true, Optional.empty(), Map.of(), List.of(check("queue", ESSENTIAL, "U")), true);
+List<DescribedNode> nodes = List.of(node("n1", check("queue", ESSENTIAL, "UDD")), new DescribedNode("n2", true, false, true, refusing, false));
+
+assertEquals(List.of(true, false), new ClusterHealth(nodes).infos().stream().map(NodeInfo::isReady).toList());
+}
+
+@Test
+void outdatedResultIsUnknownAndCountsForNothing() {
+        var stale = new DescribedNode("n2", true, false, false, description("1", check("queue", ESSENTIAL, "U")), false);
         List<DescribedNode> nodes = List.of(node("n1", check("queue", ESSENTIAL, "UDD")), stale);
 
         assertEquals("impaired unknown", fitness(nodes));
@@ -88,7 +99,7 @@ class FitnessRulesTest {
             List<DescribedNode> nodes = RandomHealth.nodes(new SplittableRandom(seed), 1 + seed % 6);
 
             assertEquals(
-                    nodes.stream().anyMatch(DescribedNode::isInService),
+                    nodes.stream().anyMatch(DescribedNode::takesTraffic),
                     new ClusterHealth(nodes).infos().stream().anyMatch(NodeInfo::isReady),
                     "seed " + seed);
         }

@@ -32,7 +32,7 @@ public final class RandomHealth {
                             isOnline,
                             random.nextInt(8) == 0,
                             isOnline && random.nextInt(8) > 0,
-                            description(random));
+                            description(random), false);
                 })
                 .toList();
     }

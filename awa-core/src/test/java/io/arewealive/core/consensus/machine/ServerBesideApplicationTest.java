@@ -116,7 +116,7 @@ class ServerBesideApplicationTest {
     private void describe(int number, NodeKind kind) {
         cluster.post(
                 LocalCluster.id(number),
-                new Input.Described(new NodeDescription(kind, true, Optional.empty(), Map.of(), List.of())));
+                new Input.Described(new NodeDescription(kind, true, Optional.empty(), Map.of(), List.of(), false)));
         cluster.run(SOON);
     }
 
