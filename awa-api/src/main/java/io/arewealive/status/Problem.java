@@ -43,6 +43,11 @@ public record Problem(ProblemCode code, Severity severity, String subject, Strin
      * {@code job NAME}. All other subjects are unchanged.
      */
     public String displaySubject() {
+        return displaySubject(subject);
+    }
+
+    /** Like {@link #displaySubject()}, for the subject of an alert or an event. */
+    public static String displaySubject(String subject) {
         return subject.startsWith("schedule ") ? "job " + subject.substring("schedule ".length()) : subject;
     }
 

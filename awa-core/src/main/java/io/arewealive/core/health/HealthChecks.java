@@ -108,7 +108,7 @@ public final class HealthChecks implements AutoCloseable {
 
     /** Adds a result to the history of a check. */
     void record(String name, CheckHistory history, HealthResult result, boolean isPushed) {
-        
+
         history.add(
                 new HealthResult(result.state(), result.text().isEmpty() ? "" : masking.apply(result.text())),
                 isPushed,
@@ -118,11 +118,11 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     /** Returns true if this node reports a problem that explains a failure of the check. */
-boolean hasKnownCause(String name) {
-return (name.equals(DATABASE) || name.startsWith(DATABASE + ".")) && reportsDatabaseOutage.getAsBoolean();
-}
+    boolean hasKnownCause(String name) {
+        return (name.equals(DATABASE) || name.startsWith(DATABASE + ".")) && reportsDatabaseOutage.getAsBoolean();
+    }
 
-void publish(CheckHistory history) {
+    void publish(CheckHistory history) {
         description.setCheck(history.report(threads.nowNanos()));
     }
 

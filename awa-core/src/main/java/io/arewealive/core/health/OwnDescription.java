@@ -19,7 +19,7 @@ public final class OwnDescription {
     private final Map<String, String> tags = new TreeMap<>();
     private final Map<String, CheckReport> checks = new TreeMap<>();
     private boolean isServing;
-private boolean refusesTraffic;
+    private boolean refusesTraffic;
     private NodeDescription accepted = NodeDescription.NONE;
     private boolean isPending = true;
 
@@ -61,12 +61,12 @@ private boolean refusesTraffic;
     }
 
     public synchronized void setRefusesTraffic(boolean next) {
-boolean hasChanged = next != refusesTraffic;
-refusesTraffic = next;
-publishIf(hasChanged);
-}
+        boolean hasChanged = next != refusesTraffic;
+        refusesTraffic = next;
+        publishIf(hasChanged);
+    }
 
-synchronized void setCheck(CheckReport report) {
+    synchronized void setCheck(CheckReport report) {
         publishIf(!report.equals(checks.put(report.name(), report)));
     }
 
@@ -76,7 +76,8 @@ synchronized void setCheck(CheckReport report) {
 
     private void publishIf(boolean hasChanged) {
         if (hasChanged || isPending) {
-            var description = new NodeDescription(kind, isServing, release, tags, List.copyOf(checks.values()), refusesTraffic);
+            var description =
+                    new NodeDescription(kind, isServing, release, tags, List.copyOf(checks.values()), refusesTraffic);
             isPending = !description.equals(accepted) && !loop.test(description);
             accepted = isPending ? accepted : description;
         }

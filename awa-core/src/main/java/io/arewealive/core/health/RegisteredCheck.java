@@ -47,10 +47,10 @@ final class RegisteredCheck implements HealthReporter {
             return;
         }
         if (check.isEmpty()) {
-history.explain(history.isFailing() && checks.hasKnownCause(name));
-}
-checks.publish(history);
-if (check.isEmpty()) {
+            history.explain(history.isFailing() && checks.hasKnownCause(name));
+        }
+        checks.publish(history);
+        if (check.isEmpty()) {
             cancelTimer = checks.after(options.interval(), this::start);
             return;
         }

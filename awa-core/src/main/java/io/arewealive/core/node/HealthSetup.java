@@ -1,6 +1,5 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.health.HealthChecks;
 import io.arewealive.core.health.NodeHealthParts;
@@ -57,6 +56,7 @@ final class HealthSetup {
 
     private static boolean hasDatabaseProblem(ClusterStatus status) {
         return status.problems().stream()
-                .anyMatch(each -> each.code() == ProblemCode.DATABASE_UNAVAILABLE || each.code() == ProblemCode.POOL_EXHAUSTED);
+                .anyMatch(each ->
+                        each.code() == ProblemCode.DATABASE_UNAVAILABLE || each.code() == ProblemCode.POOL_EXHAUSTED);
     }
 }

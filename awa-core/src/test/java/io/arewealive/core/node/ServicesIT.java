@@ -155,13 +155,13 @@ class ServicesIT {
             waiting.set(10);
 
             ServiceStatus full = await(cluster, "a", "a.queue", StateCode.WRONG_ANSWER);
-            assertEquals(Optional.of("10 wait"), full.problem());
+            assertEquals(Optional.of("10 wait (on a)"), full.problem());
 
             queue.close();
 
             awaiting().until(() -> shown(a, "a.queue").isEmpty());
             assertEquals(
-                    List.of("a.queue: wrong answer: 10 wait", "a.queue is no longer monitored"),
+                    List.of("a.queue: wrong answer: 10 wait (on a)", "a.queue is no longer monitored"),
                     awaiting().until(() -> serviceEvents(a), events -> events.size() == 2).stream()
                             .map(Event::message)
                             .toList());

@@ -35,10 +35,10 @@ class RemediesTest {
     void applicationsAreToldMethodsOfTheBuilderAndNoOptions() throws ReflectiveOperationException {
         for (Remedy remedy : all(StartRemedies.class)) {
             if (remedy.equals(StartRemedies.recoverQuorum())) {
-continue; // only the launcher can recover a stopped node's data directory
-}
-verifyCalls(AwaBuilder.class, remedy.javaCall());
-assertFalse(
+                continue; // only the launcher can recover a stopped node's data directory
+            }
+            verifyCalls(AwaBuilder.class, remedy.javaCall());
+            assertFalse(
                     (remedy.javaCall() + remedy.springProperties()).matches(".*(--|awa [a-z]).*"), remedy::toString);
         }
     }

@@ -90,21 +90,21 @@ class InstanceServicesTest {
     }
 
     @Test
-void failureOfAnInstanceInMaintenanceIsIgnored() {
-for (ScenarioNode node : scenario.nodes) {
-node.setMaintenance(true);
-queue.stateOn.put(node.name, Daemon.WRONG);
-scenario.run(30);
-assertEquals(StateCode.RUNNING, queue.shown().code(), node.name);
+    void failureOfAnInstanceInMaintenanceIsIgnored() {
+        for (ScenarioNode node : scenario.nodes) {
+            node.setMaintenance(true);
+            queue.stateOn.put(node.name, Daemon.WRONG);
+            scenario.run(30);
+            assertEquals(StateCode.RUNNING, queue.shown().code(), node.name);
 
-queue.stateOn.clear();
-scenario.run(15);
-node.setMaintenance(false);
-}
-}
+            queue.stateOn.clear();
+            scenario.run(15);
+            node.setMaintenance(false);
+        }
+    }
 
-@Test
-void nothingIsWrittenWhileNothingChanges() {
+    @Test
+    void nothingIsWrittenWhileNothingChanges() {
         queue.stateOn.put("n2", Daemon.WRONG);
         scenario.run(60);
         int writes = scenario.writes;

@@ -283,6 +283,16 @@ class SnmpIT {
             put(row, "12", node.get("uptimeSeconds"));
             put(row, "13", node.get("reason"));
             put(row, "15", node.get("java"));
+            put(row, "18", node.get("health"));
+            row.put(
+                    "19",
+                    node.getJsonArray("failingChecks")
+                            .getValuesAs(JsonString::getString)
+                            .toString());
+            put(row, "20", node.get("release"));
+            if (node.containsKey("ready") && !node.isNull("ready")) {
+                row.put("21", node.get("ready").toString());
+            }
             if (node.get("maintenance") instanceof JsonObject window) {
                 put(row, "14", window.get("until"));
             }

@@ -1,7 +1,7 @@
 package io.arewealive.spring;
 
-import io.arewealive.spi.TrafficState;
 import io.arewealive.Awa;
+import io.arewealive.spi.TrafficState;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -22,7 +22,7 @@ final class ApplicationHealth implements SmartLifecycle {
     private final ApplicationContext context;
     private final ImportedChecks checks;
     private final HttpTag tag;
-private final TrafficState traffic;
+    private final TrafficState traffic;
     private final boolean isTest;
     private boolean isRunning;
     private boolean isClosing;
@@ -34,8 +34,8 @@ private final TrafficState traffic;
         this.checks = new ImportedChecks(awa, context, ImportRules.of(context.getEnvironment()));
         this.tag = new HttpTag(awa, context.getEnvironment());
         this.traffic = awa instanceof TrafficState node ? node : refuses -> {};
-this.isTest = launch != Launch.APPLICATION;
-traffic.setRefusesTraffic(isStartedBySpringBoot());
+        this.isTest = launch != Launch.APPLICATION;
+        traffic.setRefusesTraffic(isStartedBySpringBoot());
     }
 
     /**
@@ -70,16 +70,16 @@ traffic.setRefusesTraffic(isStartedBySpringBoot());
     private synchronized void ready(ApplicationContext source) {
         // A context that Spring Boot has not started gets no event of its own, so the event of a child counts.
         isReady |= source.equals(context) || !isStartedBySpringBoot();
-}
+    }
 
-private boolean isStartedBySpringBoot() {
-return context.containsLocalBean("springApplicationArguments");
-}
+    private boolean isStartedBySpringBoot() {
+        return context.containsLocalBean("springApplicationArguments");
+    }
 
     private synchronized void readinessChanged(ReadinessState state) {
         acceptsTraffic = state == ReadinessState.ACCEPTING_TRAFFIC;
-traffic.setRefusesTraffic(!acceptsTraffic);
-update();
+        traffic.setRefusesTraffic(!acceptsTraffic);
+        update();
     }
 
     private synchronized void closing() {

@@ -1,8 +1,8 @@
 package io.arewealive.spring;
 
-import io.arewealive.status.NodeKind;
 import io.arewealive.Awa;
 import io.arewealive.status.Fitness;
+import io.arewealive.status.NodeKind;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -44,12 +44,15 @@ final class ReadinessPostProcessor implements BeanPostProcessor {
         Awa node = awa.getIfUnique();
         return node != null
                 && OwnNode.of(node)
-                        .filter(own -> own.info().fitness() == Fitness.AVOIDED || (own.isDrained() && hasReadyInstance(node)))
-.isPresent();
-}
+                        .filter(own ->
+                                own.info().fitness() == Fitness.AVOIDED || (own.isDrained() && hasReadyInstance(node)))
+                        .isPresent();
+    }
 
-/** Maintenance may be meant only to mute alerts, so it never takes the last instance out of service. */
-private static boolean hasReadyInstance(Awa node) {
-return node.status().nodes().stream().anyMatch(each -> each.info().kind() == NodeKind.APPLICATION && each.info().isReady());
-}
+    /** Maintenance may be meant only to mute alerts, so it never takes the last instance out of service. */
+    private static boolean hasReadyInstance(Awa node) {
+        return node.status().nodes().stream()
+                .anyMatch(each -> each.info().kind() == NodeKind.APPLICATION
+                        && each.info().isReady());
+    }
 }

@@ -115,8 +115,6 @@ class AwaEndpointTest {
         assertTrue(new AwaEndpoint(awa, true).status(NONE).toString().contains("customer 4711"));
     }
 
-    
-
     private static final class LoggedIn implements SecurityContext {
         @Override
         public Principal getPrincipal() {

@@ -1,6 +1,5 @@
 package io.arewealive.spring;
 
-import java.time.Duration;
 import static io.arewealive.spring.Applications.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,6 +9,7 @@ import io.arewealive.health.HealthReporter;
 import io.arewealive.health.HealthResult;
 import io.arewealive.status.Fitness;
 import io.arewealive.status.NodeStatus;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -71,22 +71,22 @@ class ReadinessIT {
     }
 
     @Test
-void drainedInstanceIsOutOfServiceWhileAnotherTakesTraffic() {
-List<Class<?>> beans = List.of(ApplicationAvailabilityAutoConfiguration.class, Probes.class);
-var other = applications.start(beans, "awa.first=true");
-var drained = applications.start(beans, Applications.joining(other));
-Awa awa = drained.getBean(Awa.class);
-var readiness = drained.getBean(ReadinessStateHealthIndicator.class);
-awaiting().until(() -> awa.status().synced() && OwnNode.of(awa).isPresent());
-awa.drain(Duration.ofMinutes(10), "heap dump");
-awaiting().until(() -> readiness.health().getStatus().equals(Status.OUT_OF_SERVICE));
+    void drainedInstanceIsOutOfServiceWhileAnotherTakesTraffic() {
+        List<Class<?>> beans = List.of(ApplicationAvailabilityAutoConfiguration.class, Probes.class);
+        var other = applications.start(beans, "awa.first=true");
+        var drained = applications.start(beans, Applications.joining(other));
+        Awa awa = drained.getBean(Awa.class);
+        var readiness = drained.getBean(ReadinessStateHealthIndicator.class);
+        awaiting().until(() -> awa.status().synced() && OwnNode.of(awa).isPresent());
+        awa.drain(Duration.ofMinutes(10), "heap dump");
+        awaiting().until(() -> readiness.health().getStatus().equals(Status.OUT_OF_SERVICE));
 
-AvailabilityChangeEvent.publish(other, ReadinessState.REFUSING_TRAFFIC);
+        AvailabilityChangeEvent.publish(other, ReadinessState.REFUSING_TRAFFIC);
 
-awaiting().until(() -> readiness.health().getStatus().equals(Status.UP));
-}
+        awaiting().until(() -> readiness.health().getStatus().equals(Status.UP));
+    }
 
-private static HealthReporter queueOf(Awa awa) {
+    private static HealthReporter queueOf(Awa awa) {
         return awa.healthReporter("queue", HealthOptions.DEFAULT.asEssential());
     }
 

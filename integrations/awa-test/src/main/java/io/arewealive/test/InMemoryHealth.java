@@ -78,7 +78,8 @@ final class InMemoryHealth {
                 !node.isClosed(),
                 Optional.empty(),
                 tags,
-                checks.values().stream().map(InMemoryCheck::current).toList(), false);
+                checks.values().stream().map(InMemoryCheck::current).toList(),
+                false);
         return new ClusterHealth(List.of(DescribedNode.of(row, description, true)));
     }
 }

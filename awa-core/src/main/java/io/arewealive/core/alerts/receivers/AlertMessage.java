@@ -139,7 +139,7 @@ record AlertMessage(
 
     String finding() {
         boolean isOver = reason().equals(Optional.of(EndReason.ENDED));
-        String shown = new Problem(severity, subject, message, remedy).displaySubject();
+        String shown = Problem.displaySubject(subject);
         return isOver ? shown + " (was: " + message + ")" : shown + ": " + message;
     }
 

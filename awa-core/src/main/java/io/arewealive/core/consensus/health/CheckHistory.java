@@ -75,16 +75,16 @@ public final class CheckHistory {
     }
 
     /** Records whether one of AWA's own problems explains the current state. Called periodically if there are no calls. */
-public void explain(boolean hasKnownCause) {
-wasExplained = isExplained;
-isExplained = hasKnownCause;
-}
+    public void explain(boolean hasKnownCause) {
+        wasExplained = isExplained;
+        isExplained = hasKnownCause;
+    }
 
-public boolean isFailing() {
-return state.isFailing();
-}
+    public boolean isFailing() {
+        return state.isFailing();
+    }
 
-/** Returns the state that two consecutive results confirm. */
+    /** Returns the state that two consecutive results confirm. */
     private static HealthState agreed(HealthState previous, HealthState latest) {
         if (!latest.isFailing()) {
             return latest;

@@ -14,12 +14,23 @@ import java.util.List;
  * @param isClusterInMaintenance whether a maintenance window of the whole cluster applies to the node
  */
 public record DescribedNode(
-        String name, boolean isOnline, boolean isDrained, boolean isCurrent, NodeDescription description, boolean isClusterInMaintenance) {
+        String name,
+        boolean isOnline,
+        boolean isDrained,
+        boolean isCurrent,
+        NodeDescription description,
+        boolean isClusterInMaintenance) {
 
-/** Creates the input of the rules from a row of the status. */
+    /** Creates the input of the rules from a row of the status. */
     public static DescribedNode of(NodeStatus row, NodeDescription description, boolean isCurrent) {
         boolean isOnline = row.state() == NodeState.ONLINE || row.state() == NodeState.SUSPECT;
-        return new DescribedNode(row.name(), isOnline, row.isDrained(), isOnline && isCurrent, description, row.maintenance().isPresent() && !row.isDrained());
+        return new DescribedNode(
+                row.name(),
+                isOnline,
+                row.isDrained(),
+                isOnline && isCurrent,
+                description,
+                row.maintenance().isPresent() && !row.isDrained());
     }
 
     /** Returns the checks whose results are current. */
@@ -28,14 +39,14 @@ public record DescribedNode(
     }
 
     /** Returns true if the node has joined, is not stopping and is not drained, so that its failures matter. */
-boolean isInService() {
-return isOnline && description.isServing() && !isDrained;
-}
+    boolean isInService() {
+        return isOnline && description.isServing() && !isDrained;
+    }
 
-/** Returns true if the node is willing to receive traffic, apart from its health. */
-boolean takesTraffic() {
-return isInService() && !description.refusesTraffic();
-}
+    /** Returns true if the node is willing to receive traffic, apart from its health. */
+    boolean takesTraffic() {
+        return isInService() && !description.refusesTraffic();
+    }
 
     /**
      * Returns true if the node may be an application instance that is in service. That includes a node that has
@@ -49,7 +60,8 @@ return isInService() && !description.refusesTraffic();
 
     /** Returns true if the node takes traffic, at least one of its checks works, and all essential checks work. */
     boolean isUp() {
-        return takesTraffic() && checks().stream().anyMatch(check -> check.state().isWorking())
+        return takesTraffic()
+                && checks().stream().anyMatch(check -> check.state().isWorking())
                 && description.essentialChecks().allMatch(check -> check.state().isWorking());
     }
 }

@@ -26,7 +26,8 @@ public record NodeDescription(
         boolean isServing,
         Optional<String> release,
         Map<String, String> tags,
-        List<CheckReport> checks, boolean refusesTraffic) {
+        List<CheckReport> checks,
+        boolean refusesTraffic) {
 
     /** The description of a process that has published nothing. */
     public static final NodeDescription NONE =
@@ -107,7 +108,8 @@ public record NodeDescription(
                 .bool(isServing)
                 .optional(release, (out, text) -> out.text(text, MAX_TEXT_BYTES))
                 .list(tags.entrySet(), (out, tag) -> out.text(tag.getKey()).text(tag.getValue(), MAX_TEXT_BYTES))
-                .list(checks, (out, check) -> check.write(out)).bool(refusesTraffic)
+                .list(checks, (out, check) -> check.write(out))
+                .bool(refusesTraffic)
                 .toBytes();
     }
 
@@ -123,7 +125,8 @@ public record NodeDescription(
                 in.bool(),
                 in.optional(each -> each.text(MAX_TEXT_BYTES)),
                 readTags(in),
-                in.list(MAX_CHECKS, CheckReport::read), in.bool());
+                in.list(MAX_CHECKS, CheckReport::read),
+                in.bool());
     }
 
     private static Map<String, String> readTags(WireReader in) {

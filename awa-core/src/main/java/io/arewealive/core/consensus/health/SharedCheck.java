@@ -106,9 +106,9 @@ final class SharedCheck {
             return Optional.of(node + " is in maintenance");
         }
         if (result.node().isClusterInMaintenance()) {
-return Optional.of("the cluster is in maintenance");
-}
-if (isExplained) {
+            return Optional.of("the cluster is in maintenance");
+        }
+        if (isExplained) {
             return Optional.of("AWA already reports the database outage");
         }
         if (mayBeUnused(check)) {

@@ -7,9 +7,9 @@ import io.arewealive.heartbeat.StateCode;
  * reports the service, so the worst result counts. The constant names are persisted; do not rename them.
  */
 public enum Fault {
-/** The instance is in maintenance, so its result counts only if there is no other instance. */
-IGNORED,
-NONE,
+    /** The instance is in maintenance, so its result counts only if there is no other instance. */
+    IGNORED,
+    NONE,
     /** The probe succeeds again. The instance keeps reporting for a while, so that it can detect flapping. */
     RECOVERED,
     /** The probe reports a limitation, or cannot determine the state. */

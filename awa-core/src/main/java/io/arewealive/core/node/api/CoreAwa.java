@@ -1,6 +1,5 @@
 package io.arewealive.core.node.api;
 
-import io.arewealive.spi.TrafficState;
 import io.arewealive.Awa;
 import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
@@ -28,6 +27,7 @@ import io.arewealive.internal.FormerQuestions;
 import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.spi.ProblemSources;
+import io.arewealive.spi.TrafficState;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.PeerListener;
 import io.arewealive.status.Problem;
@@ -114,12 +114,12 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, T
     }
 
     @Override
-public void setRefusesTraffic(boolean refuses) {
-health.description().setRefusesTraffic(refuses);
-}
+    public void setRefusesTraffic(boolean refuses) {
+        health.description().setRefusesTraffic(refuses);
+    }
 
-@Override
-public void removeTag(String name) {
+    @Override
+    public void removeTag(String name) {
         health.description().removeTag(name);
     }
 

@@ -60,7 +60,8 @@ public final class Described {
                     true,
                     word.startsWith("m"),
                     true,
-                    description("1", check("queue", options, word.replace("m", ""))), false));
+                    description("1", check("queue", options, word.replace("m", ""))),
+                    false));
         }
         return nodes;
     }

@@ -1,8 +1,5 @@
 package io.arewealive.core.consensus.health;
 
-import java.util.Optional;
-import io.arewealive.status.NodeKind;
-import java.util.Map;
 import static io.arewealive.core.consensus.health.Described.ESSENTIAL;
 import static io.arewealive.core.consensus.health.Described.check;
 import static io.arewealive.core.consensus.health.Described.description;
@@ -15,7 +12,10 @@ import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthState;
 import io.arewealive.show.Words;
 import io.arewealive.status.NodeInfo;
+import io.arewealive.status.NodeKind;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,8 @@ class FitnessRulesTest {
 
     @Test
     void releaseWhoseNewCheckFailsDoesNotReplaceTheOldRelease() {
-        var broken = new DescribedNode("new", true, false, true, description("2", check("cache", ESSENTIAL, "DD")), false);
+        var broken =
+                new DescribedNode("new", true, false, true, description("2", check("cache", ESSENTIAL, "DD")), false);
         DescribedNode old = node("old", check("queue", ESSENTIAL, "U"));
 
         assertEquals("avoided fit", fitness(List.of(broken, old)));
@@ -76,16 +77,22 @@ class FitnessRulesTest {
     }
 
     @Test
-void instanceThatRefusesTrafficIsNoReplacement() {
-var refusing = new NodeDescription(NodeKind.APPLICATION, true, Optional.empty(), Map.of(), List.of(check("queue", ESSENTIAL, "U")), true);
-List<DescribedNode> nodes = List.of(node("n1", check("queue", ESSENTIAL, "UDD")), new DescribedNode("n2", true, false, true, refusing, false));
+    void instanceThatRefusesTrafficIsNoReplacement() {
+        var refusing = new NodeDescription(
+                NodeKind.APPLICATION, true, Optional.empty(), Map.of(), List.of(check("queue", ESSENTIAL, "U")), true);
+        List<DescribedNode> nodes = List.of(
+                node("n1", check("queue", ESSENTIAL, "UDD")),
+                new DescribedNode("n2", true, false, true, refusing, false));
 
-assertEquals(List.of(true, false), new ClusterHealth(nodes).infos().stream().map(NodeInfo::isReady).toList());
-}
+        assertEquals(
+                List.of(true, false),
+                new ClusterHealth(nodes).infos().stream().map(NodeInfo::isReady).toList());
+    }
 
-@Test
-void outdatedResultIsUnknownAndCountsForNothing() {
-        var stale = new DescribedNode("n2", true, false, false, description("1", check("queue", ESSENTIAL, "U")), false);
+    @Test
+    void outdatedResultIsUnknownAndCountsForNothing() {
+        var stale =
+                new DescribedNode("n2", true, false, false, description("1", check("queue", ESSENTIAL, "U")), false);
         List<DescribedNode> nodes = List.of(node("n1", check("queue", ESSENTIAL, "UDD")), stale);
 
         assertEquals("impaired unknown", fitness(nodes));

@@ -1,9 +1,5 @@
 package io.arewealive.core.consensus.health;
 
-import io.arewealive.testkit.Statuses;
-import io.arewealive.status.Severity;
-import io.arewealive.status.NodeStatus;
-import io.arewealive.status.NodeState;
 import static io.arewealive.core.consensus.health.Described.IMPORTED;
 import static io.arewealive.core.consensus.health.Described.check;
 import static io.arewealive.core.consensus.health.Described.description;
@@ -21,6 +17,10 @@ import io.arewealive.health.HealthState;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeKind;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Severity;
+import io.arewealive.testkit.Statuses;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -101,30 +101,31 @@ class HealthProblemsTest {
     }
 
     @Test
-void maintenanceOfTheClusterAlsoMutesTheRows() {
-NodeStatus row = Statuses.inMaintenance(Statuses.node("n1", NodeState.ONLINE, ""), true);
+    void maintenanceOfTheClusterAlsoMutesTheRows() {
+        NodeStatus row = Statuses.inMaintenance(Statuses.node("n1", NodeState.ONLINE, ""), true);
 
-var health = new ClusterHealth(List.of(DescribedNode.of(row, description("1", check("queue", HealthOptions.DEFAULT, "UDD")), true)));
+        var health = new ClusterHealth(List.of(
+                DescribedNode.of(row, description("1", check("queue", HealthOptions.DEFAULT, "UDD")), true)));
 
-assertEquals(Severity.INFO, health.rows().get(0).severity());
-assertTrue(health.infos().get(0).isReady());
-}
+        assertEquals(Severity.INFO, health.rows().get(0).severity());
+        assertTrue(health.infos().get(0).isReady());
+    }
 
-@Test
-void pushedFailureRaisesAnAlertOnceItsKnownCauseIsGone() {
-var history = new CheckHistory("db", HealthOptions.DEFAULT, 0, 0);
-history.add(HealthResult.UP, true, false, 0, 0);
-history.add(HealthResult.down("refused"), true, true, 0, 0);
-assertEquals("info down on n1: refused", problems(List.of(node("n1", history.report(0)))));
+    @Test
+    void pushedFailureRaisesAnAlertOnceItsKnownCauseIsGone() {
+        var history = new CheckHistory("db", HealthOptions.DEFAULT, 0, 0);
+        history.add(HealthResult.UP, true, false, 0, 0);
+        history.add(HealthResult.down("refused"), true, true, 0, 0);
+        assertEquals("info down on n1: refused", problems(List.of(node("n1", history.report(0)))));
 
-history.explain(false);
-history.explain(false);
+        history.explain(false);
+        history.explain(false);
 
-assertEquals("critical down on n1: refused", problems(List.of(node("n1", history.report(0)))));
-}
+        assertEquals("critical down on n1: refused", problems(List.of(node("n1", history.report(0)))));
+    }
 
-@Test
-void healthIsUnknownWithoutResults() {
+    @Test
+    void healthIsUnknownWithoutResults() {
         CheckReport up = check("queue", HealthOptions.DEFAULT, "U");
         List<DescribedNode> nodes = List.of(
                 node("none"),
@@ -148,7 +149,8 @@ void healthIsUnknownWithoutResults() {
                 true,
                 Optional.of("r".repeat(64)),
                 tags,
-                Collections.nCopies(NodeDescription.MAX_CHECKS, history.report(0)), false);
+                Collections.nCopies(NodeDescription.MAX_CHECKS, history.report(0)),
+                false);
         var update = new DescriptionMessage.Update(
                 0,
                 1,

@@ -32,7 +32,8 @@ public final class RandomHealth {
                             isOnline,
                             random.nextInt(8) == 0,
                             isOnline && random.nextInt(8) > 0,
-                            description(random), false);
+                            description(random),
+                            false);
                 })
                 .toList();
     }

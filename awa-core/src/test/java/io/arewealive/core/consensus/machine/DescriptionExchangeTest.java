@@ -113,20 +113,20 @@ class DescriptionExchangeTest {
     }
 
     @Test
-void textThatEncodingChangesIsPublishedOnce() {
-start(3);
-describe(2, "cut \uD83D", "U");
-local.run(Duration.ofSeconds(3));
-long before = local.host(2).messageCount;
+    void textThatEncodingChangesIsPublishedOnce() {
+        start(3);
+        describe(2, "cut \uD83D", "U");
+        local.run(Duration.ofSeconds(3));
+        long before = local.host(2).messageCount;
 
-local.run(Duration.ofSeconds(5));
+        local.run(Duration.ofSeconds(5));
 
-assertEquals(Optional.of("cut ?"), cluster.status(1, 2).info().release());
-assertTrue(local.host(2).messageCount - before < 100);
-}
+        assertEquals(Optional.of("cut ?"), cluster.status(1, 2).info().release());
+        assertTrue(local.host(2).messageCount - before < 100);
+    }
 
-@Test
-void rapidChangesAreRateLimited() {
+    @Test
+    void rapidChangesAreRateLimited() {
         start(3);
         long before = local.host(2).messageCount;
 

@@ -106,7 +106,8 @@ class EverySettingIsReadTest {
         }
         return name < 0
                 ? code.contains('"' + key + '"')
-                : code.contains('"' + key.substring(0, name)) && code.contains(key.substring(name + 4 + 1) + '"');
+                : code.contains('"' + key.substring(0, name))
+                        && (key.endsWith("NAME") || code.contains(key.substring(name + 4 + 1) + '"'));
     }
 
     /** Returns, for each key, the constant by which the code refers to it. */

@@ -131,8 +131,7 @@ public final class DescriptionExchange implements MachinePart {
     private void merge(Published published) {
         if (!published.node().equals(context.self())) {
             add(published);
-        } else if (published.stamp() >= lastStamp
-                && !isEcho(published)) {
+        } else if (published.stamp() >= lastStamp && !isEcho(published)) {
             // Another node has a description of this node that would win over the true one. Publish a later stamp.
             lastStamp = published.stamp() + 1;
             isOwnDue = own.isPresent();
@@ -140,11 +139,16 @@ public final class DescriptionExchange implements MachinePart {
     }
 
     /** Does not compare texts, because encoding changes a text that is not valid Unicode. */
-private boolean isEcho(Published published) {
-return directory.find(context.self()).filter(sent -> sent.stamp() == published.stamp() && sent.incarnation() == published.incarnation() && sent.description().kind() == published.description().kind()).isPresent();
-}
+    private boolean isEcho(Published published) {
+        return directory
+                .find(context.self())
+                .filter(sent -> sent.stamp() == published.stamp()
+                        && sent.incarnation() == published.incarnation()
+                        && sent.description().kind() == published.description().kind())
+                .isPresent();
+    }
 
-private void add(Published published) {
+    private void add(Published published) {
         if (directory.add(published, context.nanos())) {
             context.changes().addRows(List.of());
             // In a large cluster, changes arrive in bursts, and each status costs a pass over all nodes.
