@@ -32,6 +32,11 @@ public final class Masking {
                     "(;" + PARAMETER + ")" + valueUntil(";"),
                     // Also in PGPASSWORD=, and in a URL that is itself URL-encoded; not if it is already masked.
                     "(passw(?:or)?d\\d?(?:=|%3D))(?!\\*{3})" + valueUntil(""),
+                    "(\\bpwd=)(?!\\*{3})" + valueUntil(";"),
+                    // A member of a JSON object. The value keeps its quotes.
+                    "((?:passw(?:or)?d|pwd)\"\\s{0,8}+:\\s{0,8}+\")(?:[^\"\\\\\\n]|\\\\.){1,256}+(?=\")",
+                    // The same in a JSON document that is itself a JSON string.
+                    "((?:passw(?:or)?d|pwd)\\\\\"\\s{0,8}+:\\s{0,8}+\\\\\")[^\"\\\\\\n]{1,256}+(?=\\\\\")",
                     "(jdbc:oracle:\\w{1,8}:)[^/@\\s]{1,128}+/(?:\"[^\"\\n]{0,128}+\"|[^\\s\"]{1,128})(?=@)",
                     // A password with an unescaped /, ? or #. Digits after the colon are a port.
                     "(://)[^/:@\\[\\s\"]*+:(?!\\d*+[/?#;,])[^@\\s\"]{1,256}+(?=@)",

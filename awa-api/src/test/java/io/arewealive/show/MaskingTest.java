@@ -42,6 +42,19 @@ class MaskingTest {
         assertEquals(shown, Masking.inUrl(text));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Pwd=s3cret;Server=db               | Pwd=******;Server=db
+        {"password":"a\\"b c","user":"u"}  | {"password":"******","user":"u"}
+        {"dbPassword" : "p"}               | {"dbPassword" : "******"}
+        {"e":"{\\"password\\":\\"p\\"}"}   | {"e":"{\\"password\\":\\"******\\"}"}
+        {"password":null}                  | {"password":null}
+        denied (using password: YES)       | denied (using password: YES)
+        """)
+    void masksPasswordsInConnectionStringsAndJson(String text, String shown) {
+        assertEquals(shown, Masking.CREDENTIALS.apply(text));
+    }
+
     @Test
     void masksPasswordsOutsideUrls() {
         assertEquals("PGPASSWORD=****** psql", Masking.CREDENTIALS.apply("PGPASSWORD='a b' psql"));

@@ -3,6 +3,7 @@ package io.arewealive.core.storage.database;
 import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.storage.log.DataPermissions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -199,6 +200,8 @@ final class FileBackend implements StoreBackend {
         boolean usable = false;
         StoreErrors errors;
         try (var connection = source.getConnection()) {
+            // The data directory may be a volume whose permissions AWA cannot change.
+            DataPermissions.restrict(directory);
             if (fresh) {
                 Hsql.SCHEMA.create(connection);
             } else {
