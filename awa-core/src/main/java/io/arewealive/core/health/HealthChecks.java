@@ -117,8 +117,13 @@ public final class HealthChecks implements AutoCloseable {
                 wall.millis());
     }
 
+    /** Records whether the current failure of a check has a known cause. */
+    void explain(String name, CheckHistory history) {
+        history.explain(history.isFailing() && hasKnownCause(name), threads.nowNanos());
+    }
+
     /** Returns true if this node reports a problem that explains a failure of the check. */
-    boolean hasKnownCause(String name) {
+    private boolean hasKnownCause(String name) {
         return (name.equals(DATABASE) || name.startsWith(DATABASE + ".")) && reportsDatabaseOutage.getAsBoolean();
     }
 

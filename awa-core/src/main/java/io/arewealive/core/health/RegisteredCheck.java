@@ -47,7 +47,7 @@ final class RegisteredCheck implements HealthReporter {
             return;
         }
         if (check.isEmpty()) {
-            history.explain(history.isFailing() && checks.hasKnownCause(name));
+            checks.explain(name, history);
         }
         checks.publish(history);
         if (check.isEmpty()) {

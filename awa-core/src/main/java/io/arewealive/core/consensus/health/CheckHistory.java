@@ -6,6 +6,7 @@ import io.arewealive.health.HealthResult;
 import io.arewealive.health.HealthState;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -22,6 +23,9 @@ public final class CheckHistory {
     /** How long after an isolated outage no work moves to this node. After a repeated outage, the wait is {@link #STEADY}. */
     private static final Duration RECOVERY = Duration.ofMinutes(1);
 
+    /** How long a failure stays explained after its cause has ended. A connection pool needs time to reconnect. */
+    private static final Duration AFTERMATH = Duration.ofMinutes(1);
+
     private static final int FLAPPING_OUTAGES = 3;
 
     private final String name;
@@ -35,10 +39,8 @@ public final class CheckHistory {
     private int outages;
     private long lastDownNanos;
 
-    /** Whether AWA's own problem explained the latest failure, and the failure before it. */
-    private boolean isExplained;
-
-    private boolean wasExplained;
+    /** When one of AWA's own problems last explained a failure. */
+    private OptionalLong explainedNanos = OptionalLong.empty();
 
     public CheckHistory(String name, HealthOptions options, long nanos, long wallMillis) {
         this.name = name;
@@ -66,7 +68,7 @@ public final class CheckHistory {
         if (next == HealthState.DOWN || confirmed == HealthState.DOWN) {
             lastDownNanos = nanos;
         }
-        explain(hasKnownCause);
+        explain(hasKnownCause, nanos);
         sinceMillis = result.state() == state ? sinceMillis : wallMillis;
         state = result.state();
         confirmed = next;
@@ -75,9 +77,10 @@ public final class CheckHistory {
     }
 
     /** Records whether one of AWA's own problems explains the current state. Called periodically if there are no calls. */
-    public void explain(boolean hasKnownCause) {
-        wasExplained = isExplained;
-        isExplained = hasKnownCause;
+    public void explain(boolean hasKnownCause, long nanos) {
+        if (hasKnownCause) {
+            explainedNanos = OptionalLong.of(nanos);
+        }
     }
 
     public boolean isFailing() {
@@ -114,8 +117,10 @@ public final class CheckHistory {
             case IMPORTED -> options.isImported();
             case HAS_WORKED, PROVEN -> hasWorked;
             case STARTING -> !hasWorked && !hasElapsed(STARTUP_GRACE, registeredNanos, nanos);
-            // The previous result counts, too, because a call may fail just after the database has returned.
-            case EXPLAINED -> state.isFailing() && (isExplained || wasExplained);
+            case EXPLAINED ->
+                state.isFailing()
+                        && explainedNanos.isPresent()
+                        && !hasElapsed(AFTERMATH, explainedNanos.getAsLong(), nanos);
             case RECOVERING -> outages > 0 && wasDownWithin(outages == 1 ? RECOVERY : STEADY, nanos);
             case JUST_RECOVERED ->
                 outages > 0

@@ -21,6 +21,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +63,8 @@ class HealthProblemsTest {
             maintenance                     | mUDD U           | info down on n1: refused
             only the drained instance works | mU UDD           | critical down on n2: refused
             AWA reports the database        | UXX UDD          | info down on all 2 instances: refused
-            the database has just returned  | UXXD U           | info down on n1: refused
-            only the application is cut off | UXXDD U          | warning down on n1: refused
+            the database has just returned  | UXXDDD U         | info down on n1: refused
+            only the application is cut off | UXX.D U          | warning down on n1: refused
             flapping                        | UDDUDDUDDU U     | warning flapping on n1
             flapping has ended              | UDDUDDUDDU.......... U | ''
             three database restarts         | UXXUXXUXXU U     | ''
@@ -118,10 +119,10 @@ class HealthProblemsTest {
         history.add(HealthResult.down("refused"), true, true, 0, 0);
         assertEquals("info down on n1: refused", problems(List.of(node("n1", history.report(0)))));
 
-        history.explain(false);
-        history.explain(false);
+        long later = Duration.ofMinutes(1).toNanos();
+        history.explain(false, later);
 
-        assertEquals("critical down on n1: refused", problems(List.of(node("n1", history.report(0)))));
+        assertEquals("critical down on n1: refused", problems(List.of(node("n1", history.report(later)))));
     }
 
     @Test
