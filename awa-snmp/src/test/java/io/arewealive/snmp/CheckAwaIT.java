@@ -332,7 +332,6 @@ class CheckAwaIT {
         "TOO_FEW_INSTANCES, CRITICAL, instances, -w offline=2, 2",
         "INSTANCE_LOST, WARNING, web-9, -w offline=1 -c offline=2, 2",
         "INSTANCE_LOST, WARNING, web-9, -w offline=3, 0",
-        "NODE_OFFLINE, INFO, web-2, -w offline=1, 0",
         "CHECK_FAILED, CRITICAL, check disk, -w offline=999999 --quorum ok, 0",
         "PACKAGE_RUNS_TWICE, CRITICAL, package db, --package db, 2",
         "PACKAGE_RUNS_TWICE, CRITICAL, package db2, --package db, 1",
@@ -341,6 +340,21 @@ class CheckAwaIT {
     void problemsCountBesideLimitsAndStates(
             ProblemCode code, Severity severity, String subject, String options, int exitCode) throws Exception {
         awa.report(problem(ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "web-8"), problem(code, severity, subject));
+
+        Tool check = check("127.0.0.1:" + port, options);
+
+        assertEquals(exitCode, check.exitCode(), check.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INSTANCE_LOST, WARNING, -w offline=1 -c offline=2, 1",
+        "INSTANCE_LOST, INFO, -w offline=1, 0",
+        "NODE_OFFLINE, INFO, -w offline=1, 0"
+    })
+    void offlineRowCountsOnceUnlessItsProblemIsMuted(ProblemCode code, Severity severity, String options, int exitCode)
+            throws Exception {
+        awa.report(problem(code, severity, "web-2"));
 
         Tool check = check("127.0.0.1:" + port, options);
 
