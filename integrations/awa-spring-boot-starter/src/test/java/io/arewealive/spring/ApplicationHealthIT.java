@@ -188,9 +188,12 @@ class ApplicationHealthIT {
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
         awa.setTag("marker", "set");
 
-        awaiting().until(() -> OwnNode.of(awa).filter(own -> own.info().tags().containsKey("marker")).isPresent());
-assertEquals("https://shop.test", info(context).tags().get("http"));
-assertEquals(List.of(), awa.peers("http"), "an instance that refuses traffic is not ready");
+        awaiting()
+                .until(() -> OwnNode.of(awa)
+                        .filter(own -> own.info().tags().containsKey("marker"))
+                        .isPresent());
+        assertEquals("https://shop.test", info(context).tags().get("http"));
+        assertEquals(List.of(), awa.peers("http"), "an instance that refuses traffic is not ready");
     }
 
     @Test
