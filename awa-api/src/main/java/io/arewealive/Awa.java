@@ -156,7 +156,7 @@ public interface Awa extends Cluster, AutoCloseable {
     }
 
     /**
-     * Adds a listener that is told when a node joins, leaves or is lost, and when its health or tags change. The
+     * Adds a listener that is called when a node joins, leaves or is lost, and when its health or tags change. The
      * listener first receives {@link PeerEvent.Type#JOINED} for each node that is online, including this node.
      *
      * <p>The listener has its own thread. A slow listener skips intermediate states, but always ends up with the

@@ -6,6 +6,6 @@ public enum NodeKind {
     APPLICATION,
     /** The launcher, or a witness. */
     SERVER,
-    /** The reporting node has not been told. An older version of AWA does not report its kind. */
+    /** The node has not reported its kind yet. An older version of AWA never reports it. */
     UNKNOWN
 }

@@ -232,7 +232,7 @@ public final class DescriptionExchange implements MachinePart {
 
     /** Returns the nodes of a status with their descriptions. */
     public List<DescribedNode> describe(List<NodeStatus> rows) {
-        // An older version passes nothing on, so it may cut this node off from the news of distant nodes.
+        // An older version does not forward descriptions, so those of distant nodes may not arrive.
         boolean reachesAll =
                 rows.stream().noneMatch(row -> row.state() == NodeState.ONLINE && isOlderVersion(row.id()));
         return rows.stream()
