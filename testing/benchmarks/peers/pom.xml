@@ -23,6 +23,8 @@
     <curator.version>5.9.0</curator.version>
     <db-scheduler.version>16.7.1</db-scheduler.version>
     <quartz.version>2.5.2</quartz.version>
+    <!-- The version that ShedLock's JDBC provider needs. -->
+    <spring.version>7.0.9</spring.version>
     <metrics.version>4.1.12.1</metrics.version>
     <snappy.version>1.1.10.5</snappy.version>
   </properties>
