@@ -11,7 +11,6 @@ module io.arewealive.api {
     exports io.arewealive.config;
     exports io.arewealive.event;
     exports io.arewealive.exec;
-    exports io.arewealive.face;
     exports io.arewealive.failover;
     exports io.arewealive.health;
     exports io.arewealive.heartbeat;

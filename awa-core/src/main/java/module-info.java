@@ -4,8 +4,7 @@
 // The suppressed warnings have these causes:
 // - requires-automatic: JGroups declares only its module name.
 // - module: packages are exported to awa-test, which is built after this module.
-// - deprecation: this module also loads extensions of the deprecated type Face.
-@SuppressWarnings({"requires-automatic", "module", "deprecation"})
+@SuppressWarnings({"requires-automatic", "module"})
 open module io.arewealive.core {
     requires transitive io.arewealive.api;
     requires jakarta.json;
@@ -46,7 +45,6 @@ open module io.arewealive.core {
             io.arewealive.test;
 
     uses io.arewealive.core.settings.ProbeCatalogue;
-    uses io.arewealive.face.Face;
     uses io.arewealive.failover.DriverProvider;
     uses io.arewealive.heartbeat.ProbeProvider;
     uses io.arewealive.spi.NodeExtension;

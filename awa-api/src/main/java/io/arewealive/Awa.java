@@ -1,6 +1,5 @@
 package io.arewealive;
 
-import io.arewealive.ask.Questions;
 import io.arewealive.ask.Requests;
 import io.arewealive.command.NotDoneException;
 import io.arewealive.command.Outcome;
@@ -21,7 +20,6 @@ import io.arewealive.failover.ScheduledTask;
 import io.arewealive.health.HealthCheck;
 import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthReporter;
-import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.maintenance.Maintenance;
 import io.arewealive.node.NodeId;
@@ -85,9 +83,7 @@ public interface Awa extends Cluster, AutoCloseable {
      * Returns this node's own lifecycle state, for liveness and readiness probes: whether the node has joined or is
      * stopping, and whether its main loop is working. Never blocks.
      */
-    default LocalState localState() {
-        return new LocalState(status().synced() ? LocalState.Phase.RUNNING : LocalState.Phase.JOINING);
-    }
+    LocalState localState();
 
     /**
      * Returns whether this node started without the cluster's data and is not yet ready to replace another node. Let a
@@ -98,9 +94,7 @@ public interface Awa extends Cluster, AutoCloseable {
      * waits 10 s for a vote. The result also becomes false after five minutes without a response from any node that has
      * a quorum, so that a broken cluster does not take the service down. Once false, it stays false.
      */
-    default boolean awaitsFirstJoin() {
-        return false;
-    }
+    boolean awaitsFirstJoin();
 
     /**
      * Publishes a health check of this instance, with the {@linkplain HealthOptions#DEFAULT default options}. All nodes
@@ -275,30 +269,16 @@ public interface Awa extends Cluster, AutoCloseable {
      *
      * @throws io.arewealive.kv.ReadException if no quorum confirms the list within the timeout
      */
-    default List<LockStatus> locks(Duration timeout) {
-        throw new UnsupportedOperationException("this node cannot list locks");
-    }
+    List<LockStatus> locks(Duration timeout);
 
     /** Returns the complete API for leader election, jobs, locks and hooks. */
     Failover failover();
 
     /** Returns the API for monitoring, starting and stopping services. */
-    default Monitoring monitoring() {
-        return heartbeat().asMonitoring();
-    }
-
-    /** @deprecated Use {@link #monitoring}. */
-    @Deprecated
-    Heartbeat heartbeat();
+    Monitoring monitoring();
 
     /** Returns the API for sending requests directly to other nodes. */
-    default Requests requests() {
-        return questions().asRequests();
-    }
-
-    /** @deprecated Use {@link #requests}. */
-    @Deprecated
-    Questions questions();
+    Requests requests();
 
     /**
      * Rotates the TLS keys of all nodes while the cluster keeps running. All nodes must be online.
@@ -307,9 +287,7 @@ public interface Awa extends Cluster, AutoCloseable {
      * @throws IllegalStateException if the keys cannot be rotated now; the message gives the reason and says what has
      *     already changed
      */
-    default String renewKeys() throws InterruptedException {
-        throw new UnsupportedOperationException("this node does not support the renewal of keys");
-    }
+    String renewKeys() throws InterruptedException;
 
     /** Adds a listener for both local and cluster {@linkplain EventStream events}, starting with the next event. */
     default void addListener(AwaListener listener) {

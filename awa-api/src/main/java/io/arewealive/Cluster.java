@@ -42,13 +42,7 @@ public interface Cluster {
      *
      * @param timeout how long to wait for the slowest node; 1 ms to 1 min
      */
-    default ClusterStatus refreshStatus(Duration timeout) {
-        return askStatus(timeout);
-    }
-
-    /** @deprecated Use {@link #refreshStatus(Duration)}. */
-    @Deprecated
-    ClusterStatus askStatus(Duration timeout);
+    ClusterStatus refreshStatus(Duration timeout);
 
     /** Returns the versioned node table, which lists the members of the cluster. */
     NodeTable nodes();
@@ -79,14 +73,10 @@ public interface Cluster {
     }
 
     /** Returns the API for failover packages. */
-    default Packages packages() {
-        throw new UnsupportedOperationException("this cluster does not support operations on packages");
-    }
+    Packages packages();
 
     /** Returns the API for running, pausing and resuming scheduled jobs. */
-    default Jobs jobs() {
-        throw new UnsupportedOperationException("this cluster does not support operations on jobs");
-    }
+    Jobs jobs();
 
     /** Returns the node's settings and the cluster-wide settings. */
     Settings settings();

@@ -84,10 +84,4 @@ public record CheckResult(
     public boolean isHealthy() {
         return state == CheckState.OK || state == CheckState.REPAIRED;
     }
-
-    /** @deprecated Use {@link #isHealthy()}. */
-    @Deprecated
-    public boolean isWell() {
-        return isHealthy();
-    }
 }

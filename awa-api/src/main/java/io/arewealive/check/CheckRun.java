@@ -32,10 +32,4 @@ public record CheckRun(String id, List<String> waiting, List<CheckResult> result
     public boolean isComplete() {
         return waiting.isEmpty();
     }
-
-    /** @deprecated Use {@link #isComplete()}. */
-    @Deprecated
-    public boolean isOver() {
-        return isComplete();
-    }
 }

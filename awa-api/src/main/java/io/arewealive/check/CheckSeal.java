@@ -16,10 +16,6 @@ public record CheckSeal(String id, Instant expires, String signature) {
     /** The maximum length of an id, in characters. */
     public static final int MAX_ID = 64;
 
-    /** @deprecated Use {@link #MAX_ID}. */
-    @Deprecated
-    public static final int MOST_ID = MAX_ID;
-
     public CheckSeal {
         if (!id.matches("[A-Za-z0-9-]{8," + MAX_ID + "}")) {
             throw new IllegalArgumentException("the id of a run must have 8 to 64 letters, digits and '-'");

@@ -9,15 +9,15 @@ import java.util.Optional;
  *
  * @param nodes the names of the target nodes; empty for all
  * @param repairs whether to run the {@code action} of a failed check on nodes that allow it
- * @param patience how long to wait for results; 1 ms to 1 h
+ * @param timeout how long to wait for results; 1 ms to 1 h
  * @param lifetime how long a node that was disconnected still runs the checks when it returns; 1 s to 24 h, raised to
- *     {@code patience} if shorter. Zero: not at all
- * @param seal an operator's signature, for nodes that require one
+ *     {@code timeout} if shorter. Zero: not at all
+ * @param signature an operator's signature, for nodes that require one
  */
 public record CheckTerms(
-        List<String> nodes, boolean repairs, Duration patience, Duration lifetime, Optional<CheckSeal> seal) {
+        List<String> nodes, boolean repairs, Duration timeout, Duration lifetime, Optional<CheckSeal> signature) {
 
-    private static final Duration MAX_PATIENCE = Duration.ofHours(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
     private static final Duration MAX_LIFETIME = Duration.ofHours(24);
 
     /** All nodes, with repairs. */
@@ -27,7 +27,7 @@ public record CheckTerms(
     /** Copies the list. */
     public CheckTerms {
         nodes = List.copyOf(nodes);
-        if (patience.toMillis() < 1 || patience.compareTo(MAX_PATIENCE) > 0) {
+        if (timeout.toMillis() < 1 || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw new IllegalArgumentException("the time to wait for results must lie between 1ms and 1h");
         }
         if (!lifetime.isZero() && (lifetime.toMillis() < 1_000 || lifetime.compareTo(MAX_LIFETIME) > 0)) {
@@ -35,32 +35,8 @@ public record CheckTerms(
         }
     }
 
-    /** Returns how long the request is valid: the longer of {@code patience} and {@code lifetime}. */
+    /** Returns how long the request is valid: the longer of {@code timeout} and {@code lifetime}. */
     public Duration validity() {
-        return lifetime.compareTo(patience) > 0 ? lifetime : patience;
-    }
-
-    /** Returns how long to wait for results. */
-    public Duration timeout() {
-        return patience;
-    }
-
-    /** @deprecated Use {@link #timeout}. */
-    @Deprecated
-    @Override
-    public Duration patience() {
-        return patience;
-    }
-
-    /** Returns an operator's signature, for nodes that require one. */
-    public Optional<CheckSeal> signature() {
-        return seal;
-    }
-
-    /** @deprecated Use {@link #signature}. */
-    @Deprecated
-    @Override
-    public Optional<CheckSeal> seal() {
-        return seal;
+        return lifetime.compareTo(timeout) > 0 ? lifetime : timeout;
     }
 }

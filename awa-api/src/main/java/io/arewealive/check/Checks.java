@@ -20,16 +20,8 @@ public interface Checks {
     /** The maximum number of checks in a run. */
     int MAX_CHECKS = 1_000;
 
-    /** @deprecated Use {@link #MAX_CHECKS}. */
-    @Deprecated
-    int MOST = MAX_CHECKS;
-
     /** The maximum length of the JSON definition of a check run, in characters. */
     int MAX_CHARACTERS = 400_000;
-
-    /** @deprecated Use {@link #MAX_CHARACTERS}. */
-    @Deprecated
-    int MOST_CHARACTERS = MAX_CHARACTERS;
 
     /**
      * Starts a check run and returns immediately. Each target node executes the checks once, even if it receives the

@@ -39,9 +39,7 @@ public interface ClusterLock extends AutoCloseable {
      * @return false if the lock is no longer held, or if the cluster did not confirm the extension. {@link #isHeld}
      *     then tells whether the lock is still held under its previous expiration time
      */
-    default boolean extend(Duration atMost) {
-        return false;
-    }
+    boolean extend(Duration atMost);
 
     /**
      * Releases the lock after a delay, so that a node with a slightly different clock does not repeat the same work.

@@ -54,12 +54,6 @@ public interface Driver {
      * call is retried until it succeeds or the leadership changes again. The default is false.
      */
     default boolean isNotification() {
-        return onlyTells();
-    }
-
-    /** @deprecated Use {@link #isNotification()}. */
-    @Deprecated
-    default boolean onlyTells() {
         return false;
     }
 

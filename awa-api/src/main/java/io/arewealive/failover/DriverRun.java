@@ -118,7 +118,7 @@ public final class DriverRun implements AutoCloseable {
     }
 
     /** Returns whether the driver only reports the leader; see {@link Driver#isNotification}. */
-    public boolean onlyTells() {
+    public boolean isNotification() {
         return driver.isNotification();
     }
 

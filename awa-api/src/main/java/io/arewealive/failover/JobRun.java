@@ -15,7 +15,5 @@ public interface JobRun {
     long token();
 
     /** Returns the number of this attempt, starting at 1. */
-    default int attempt() {
-        return 1;
-    }
+    int attempt();
 }

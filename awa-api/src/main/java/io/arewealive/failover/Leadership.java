@@ -56,9 +56,7 @@ public interface Leadership extends AutoCloseable {
      * @return false if this node did not become the leader within the timeout, or if this candidacy is closed
      * @throws InterruptedException if the thread was interrupted while waiting
      */
-    default boolean awaitLeadership(Duration timeout) throws InterruptedException {
-        return Polling.until(this::isLeader, Boolean::booleanValue, timeout);
-    }
+    boolean awaitLeadership(Duration timeout) throws InterruptedException;
 
     /** Adds a listener. It is notified of the current state and then of every change. */
     void addListener(LeadershipListener listener);
@@ -93,12 +91,7 @@ public interface Leadership extends AutoCloseable {
      * @param time up to 24 h
      * @throws IllegalArgumentException if the time is out of range
      */
-    default void setStopTimeout(Duration time) {
-        if (time.isNegative() || time.compareTo(Duration.ofDays(1)) > 0) {
-            throw new IllegalArgumentException(
-                    "a leadership's stop timeout of " + time.toSeconds() + " s must lie between 0 and 24 h");
-        }
-    }
+    void setStopTimeout(Duration time);
 
     /** Hands the leadership over, if this node is the leader and there is another candidate. Returns immediately. */
     void resign();

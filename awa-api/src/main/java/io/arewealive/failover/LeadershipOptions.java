@@ -18,7 +18,7 @@ import java.util.Optional;
 public record LeadershipOptions(int priority, boolean preempt, Optional<String> balancingGroup) {
 
     /** Priority 0, no preemption, and no balancing group. */
-    public static final LeadershipOptions DEFAULT = new LeadershipOptions(0, false);
+    public static final LeadershipOptions DEFAULT = new LeadershipOptions(0, false, Optional.empty());
 
     /** Checks the name of the group. */
     public LeadershipOptions {
@@ -27,11 +27,6 @@ public record LeadershipOptions(int priority, boolean preempt, Optional<String> 
                     "\"" + balancingGroup.get()
                             + "\" is not a valid balancing group: name it like a leadership, with up to 64 letters, digits, '.', '_' and '-'");
         }
-    }
-
-    /** Creates options without a balancing group. */
-    public LeadershipOptions(int priority, boolean preempt) {
-        this(priority, preempt, Optional.empty());
     }
 
     /** Returns a copy with another priority. */

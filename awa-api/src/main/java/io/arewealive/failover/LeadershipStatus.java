@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param token the fencing token of the leader; every later leader has a greater one
  * @param since when that node became the leader, by its own clock
  * @param candidates the names of all candidates, including the leader
- * @param why the reasons for electing that node, one per entry
+ * @param reasons the reasons for electing that node, one per entry
  * @param problem why the leader cannot be determined
  * @param next the name of the node that would take over if the leader failed now
  */
@@ -25,7 +25,7 @@ public record LeadershipStatus(
         OptionalLong token,
         Optional<Instant> since,
         List<String> candidates,
-        List<String> why,
+        List<String> reasons,
         Optional<String> problem,
         Optional<String> next) {
 
@@ -74,38 +74,14 @@ public record LeadershipStatus(
                     row.maybeText("problem"),
                     row.maybeText("next")));
 
-    /** Creates a status without a designated successor. */
-    public LeadershipStatus(
-            String name,
-            Optional<String> leader,
-            OptionalLong token,
-            Optional<Instant> since,
-            List<String> candidates,
-            List<String> why,
-            Optional<String> problem) {
-        this(name, leader, token, since, candidates, why, problem, Optional.empty());
-    }
-
     /** Returns a copy with this node as the successor. */
     public LeadershipStatus withNext(Optional<String> other) {
-        return new LeadershipStatus(name, leader, token, since, candidates, why, problem, other);
+        return new LeadershipStatus(name, leader, token, since, candidates, reasons, problem, other);
     }
 
     /** Copies the lists. */
     public LeadershipStatus {
         candidates = List.copyOf(candidates);
-        why = List.copyOf(why);
-    }
-
-    /** Returns the reasons why the leader was elected. */
-    public List<String> reasons() {
-        return why;
-    }
-
-    /** @deprecated Use {@link #reasons}. */
-    @Deprecated
-    @Override
-    public List<String> why() {
-        return why;
+        reasons = List.copyOf(reasons);
     }
 }

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  * @param since when it entered this state, by that node's clock
  * @param candidates the names of the nodes that can run it
  * @param addresses the addresses at which clients reach it, whichever node runs it
- * @param why the reasons for choosing that node, one per entry
+ * @param reasons the reasons for choosing that node, one per entry
  * @param problem what went wrong with the package
  */
 public record PackageStatus(
@@ -28,7 +28,7 @@ public record PackageStatus(
         Optional<Instant> since,
         List<String> candidates,
         List<String> addresses,
-        List<String> why,
+        List<String> reasons,
         Optional<String> problem) {
 
     /** The name of a package follows this prefix in the name of the leadership that its node holds. */
@@ -107,18 +107,6 @@ public record PackageStatus(
     public PackageStatus {
         candidates = List.copyOf(candidates);
         addresses = List.copyOf(addresses);
-        why = List.copyOf(why);
-    }
-
-    /** Returns why its node was chosen. */
-    public List<String> reasons() {
-        return why;
-    }
-
-    /** @deprecated Use {@link #reasons}. */
-    @Deprecated
-    @Override
-    public List<String> why() {
-        return why;
+        reasons = List.copyOf(reasons);
     }
 }

@@ -18,13 +18,7 @@ import java.util.Objects;
 public sealed interface Schedule {
 
     /** Returns whether the job catches up on missed runs with a single run. */
-    default boolean catchesUp() {
-        return makesUp();
-    }
-
-    /** @deprecated Use {@link #catchesUp()}. */
-    @Deprecated
-    boolean makesUp();
+    boolean catchesUp();
 
     /** Returns a copy that skips any scheduled run that is more than a minute late. */
     Schedule skippingMissed();
@@ -40,17 +34,10 @@ public sealed interface Schedule {
      *     similar are allowed
      * @param zone the time zone
      */
-    record Cron(String expression, ZoneId zone, boolean makesUp) implements Schedule {
+    record Cron(String expression, ZoneId zone, boolean catchesUp) implements Schedule {
         public Cron {
             Objects.requireNonNull(expression, "expression");
             Objects.requireNonNull(zone, "zone");
-        }
-
-        /** @deprecated Use {@link #catchesUp}. */
-        @Deprecated
-        @Override
-        public boolean makesUp() {
-            return makesUp;
         }
 
         @Override
@@ -70,18 +57,11 @@ public sealed interface Schedule {
      *
      * @param interval 1 s or more
      */
-    record Every(Duration interval, boolean makesUp) implements Schedule {
+    record Every(Duration interval, boolean catchesUp) implements Schedule {
         public Every {
             if (interval.compareTo(Duration.ofSeconds(1)) < 0) {
                 throw new IllegalArgumentException("an interval of " + interval.toMillis() + " ms is shorter than 1 s");
             }
-        }
-
-        /** @deprecated Use {@link #catchesUp}. */
-        @Deprecated
-        @Override
-        public boolean makesUp() {
-            return makesUp;
         }
 
         @Override

@@ -29,19 +29,6 @@ public record ScheduleStatus(
         Optional<String> message,
         Optional<Instant> next) {
 
-    /** Creates a status whose next scheduled run is unknown. */
-    public ScheduleStatus(
-            String name,
-            String schedule,
-            Instant due,
-            String node,
-            RunState outcome,
-            Instant began,
-            Optional<Instant> ended,
-            Optional<String> message) {
-        this(name, schedule, due, node, outcome, began, ended, message, Optional.empty());
-    }
-
     /** Returns a copy with this time for the next scheduled run. */
     public ScheduleStatus withNext(Optional<Instant> time) {
         return new ScheduleStatus(name, schedule, due, node, outcome, began, ended, message, time);
@@ -50,12 +37,6 @@ public record ScheduleStatus(
     /** Returns whether the run needs no attention: it is in progress or has succeeded. */
     public boolean isHealthy() {
         return outcome == RunState.RUNNING || outcome == RunState.DONE;
-    }
-
-    /** @deprecated Use {@link #isHealthy()}. */
-    @Deprecated
-    public boolean isWell() {
-        return isHealthy();
     }
 
     /** Returns a copy whose outcome is {@link RunState#UNKNOWN}. */

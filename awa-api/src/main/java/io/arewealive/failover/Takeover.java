@@ -13,13 +13,13 @@ import java.util.Optional;
  * @param token the fencing token, which is greater than every previous leader's token
  * @param since when the node became the leader, by its own clock
  * @param before the name of the previous leader, if known
- * @param why the reasons for electing this node, one per entry
+ * @param reasons the reasons for electing this node, one per entry
  */
 public record Takeover(
-        String leadership, String node, long token, Instant since, Optional<String> before, List<String> why) {
+        String leadership, String node, long token, Instant since, Optional<String> before, List<String> reasons) {
     /** Copies the list. */
     public Takeover {
-        why = List.copyOf(why);
+        reasons = List.copyOf(reasons);
     }
 
     /**
@@ -36,17 +36,5 @@ public record Takeover(
                 Long.toString(token),
                 "AWA_BEFORE",
                 before.orElse(""));
-    }
-
-    /** Returns the reasons why this node was elected. */
-    public List<String> reasons() {
-        return why;
-    }
-
-    /** @deprecated Use {@link #reasons}. */
-    @Deprecated
-    @Override
-    public List<String> why() {
-        return why;
     }
 }

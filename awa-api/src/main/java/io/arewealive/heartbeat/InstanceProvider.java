@@ -12,10 +12,6 @@ public interface InstanceProvider {
     /** The maximum number of instances of one provider. */
     int MAX_INSTANCES = 1_000;
 
-    /** @deprecated Use {@link #MAX_INSTANCES}. */
-    @Deprecated
-    int MOST = MAX_INSTANCES;
-
     /**
      * Returns all instances.
      *

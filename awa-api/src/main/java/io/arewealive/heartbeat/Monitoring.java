@@ -75,86 +75,53 @@ public interface Monitoring {
     Registration addChangeHandler(String name, Worker worker);
 
     /** Starts the service with this name, or all services in the service group or on the host with this name. */
-    default List<Long> start(String services) {
-        throw unsupported();
-    }
+    List<Long> start(String services);
 
     /** Stops services; see {@link #start}. */
-    default List<Long> stop(String services) {
-        throw unsupported();
-    }
+    List<Long> stop(String services);
 
     /** Restarts services; see {@link #start}. */
-    default List<Long> restart(String services) {
-        throw unsupported();
-    }
+    List<Long> restart(String services);
 
     /** Promotes a service to primary (role {@code master}) in a group that has no primary. */
-    default List<Long> promote(String service) {
-        throw unsupported();
-    }
+    List<Long> promote(String service);
 
     /** Demotes a primary, so that it no longer has the role {@code master}. */
-    default List<Long> demote(String service) {
-        throw unsupported();
-    }
+    List<Long> demote(String service);
 
     /**
      * Performs a switchover: demotes the group's current primary, and then promotes this service. While the primary is
      * running, the switchover fails unless this service reports that it is replicating.
      */
-    default List<Long> switchMaster(String service) {
-        throw unsupported();
-    }
+    List<Long> switchMaster(String service);
 
     /** Retries an action that failed or whose outcome is unknown. */
-    default void retryAction(long id) {
-        throw unsupported();
-    }
+    void retryAction(long id);
 
     /**
      * Removes an action, and lets the actions that were waiting for it continue. By removing a demote action, you
      * confirm that the service is no longer a primary.
      */
-    default void forgetAction(long id) {
-        throw unsupported();
-    }
+    void forgetAction(long id);
 
     /** Removes an action and all actions that are waiting for it. */
-    default void cancelAction(long id) {
-        throw unsupported();
-    }
+    void cancelAction(long id);
 
     /** Removes all actions that are not running, and returns their number. */
-    default int clearActions() {
-        throw unsupported();
-    }
+    int clearActions();
 
     /** Acknowledges the current failures of a scheduled check on all nodes. */
-    default void acknowledgeCheck(String check) {
-        throw unsupported();
-    }
+    void acknowledgeCheck(String check);
 
     /** Suppresses the alerts of a scheduled check on a node, or on {@code all}, for 1 s to 30 days. */
-    default void silenceCheck(String check, String node, Duration time) {
-        throw unsupported();
-    }
+    void silenceCheck(String check, String node, Duration time);
 
     /**
      * Stops monitoring a service that was added for all nodes. For a service that is no longer defined on any node,
      * deletes the stored service and its role.
      */
-    default void deleteService(String service) {
-        throw unsupported();
-    }
+    void deleteService(String service);
 
     /** Unschedules a check on all nodes, and deletes its results. */
-    default void unscheduleCheck(String check) {
-        throw unsupported();
-    }
-
-    private static UnsupportedOperationException unsupported() {
-        return new UnsupportedOperationException(
-                "this node does not support operations on services, actions and checks");
-    }
+    void unscheduleCheck(String check);
 }

@@ -60,21 +60,9 @@ public record Service(
         return new Service(name, newKind, newMode, role, cluster, host, interval, timeout, retries);
     }
 
-    /** @deprecated Use {@link #withKind(String, String)}. */
-    @Deprecated
-    public Service of(String newKind, String newMode) {
-        return withKind(newKind, newMode);
-    }
-
     /** Returns a copy with another role in a group of services: {@code withRole("master", "shop")}. */
     public Service withRole(String newRole, String newCluster) {
         return new Service(name, kind, mode, newRole, newCluster, host, interval, timeout, retries);
-    }
-
-    /** @deprecated Use {@link #withRole(String, String)}. */
-    @Deprecated
-    public Service as(String newRole, String newCluster) {
-        return withRole(newRole, newCluster);
     }
 
     /** Returns a copy on another host. */
@@ -82,20 +70,8 @@ public record Service(
         return new Service(name, kind, mode, role, cluster, newHost, interval, timeout, retries);
     }
 
-    /** @deprecated Use {@link #withHost(String)}. */
-    @Deprecated
-    public Service on(String newHost) {
-        return withHost(newHost);
-    }
-
     /** Returns a copy with another interval, timeout and number of retries. */
     public Service withInterval(Duration newInterval, Duration newTimeout, int newRetries) {
         return new Service(name, kind, mode, role, cluster, host, newInterval, newTimeout, newRetries);
-    }
-
-    /** @deprecated Use {@link #withInterval(Duration, Duration, int)}. */
-    @Deprecated
-    public Service every(Duration newInterval, Duration newTimeout, int newRetries) {
-        return withInterval(newInterval, newTimeout, newRetries);
     }
 }

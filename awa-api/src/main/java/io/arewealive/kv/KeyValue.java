@@ -33,10 +33,6 @@ public interface KeyValue extends Repeatable {
     /** The maximum number of results of one call. */
     int MAX_RESULTS = 10_000;
 
-    /** @deprecated Use {@link #MAX_RESULTS}. */
-    @Deprecated
-    int MOST = MAX_RESULTS;
-
     /** Returns the current entry of a key with a linearizable read. */
     default Reading<Optional<KvEntry>> get(String key) {
         return get(key, Consistency.LINEAR, DEFAULT_TIMEOUT);

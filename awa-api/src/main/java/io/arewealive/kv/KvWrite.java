@@ -36,10 +36,6 @@ public sealed interface KvWrite {
     /** The minimum time to live of a lease. */
     Duration MIN_LEASE = Duration.ofSeconds(1);
 
-    /** @deprecated Use {@link #MIN_LEASE}. */
-    @Deprecated
-    Duration SHORTEST_LEASE = MIN_LEASE;
-
     /** The maximum time to live of a lease that every version of AWA grants. */
     Duration MAX_LEASE = Duration.ofHours(24);
 
@@ -48,10 +44,6 @@ public sealed interface KvWrite {
      * support it.
      */
     Duration MAX_LONG_LEASE = Duration.ofDays(36_525);
-
-    /** @deprecated Use {@link #MAX_LEASE}. */
-    @Deprecated
-    Duration LONGEST_LEASE = MAX_LEASE;
 
     /** Sets a key unconditionally. */
     record Set(String key, KvValue value, long lease) implements Put {
@@ -177,10 +169,6 @@ public sealed interface KvWrite {
 
         /** The maximum number of writes in a transaction. */
         public static final int MAX_WRITES = 1_000;
-
-        /** @deprecated Use {@link #MAX_WRITES}. */
-        @Deprecated
-        public static final int MOST = MAX_WRITES;
 
         /** Copies the list, and checks that no two writes concern the same key or lease. */
         public All {

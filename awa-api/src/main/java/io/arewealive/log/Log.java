@@ -25,13 +25,7 @@ public interface Log extends Repeatable {
 
     /** Makes a node a preferred voter. */
     default Outcome addVoter(NodeId node) {
-        return add(node);
-    }
-
-    /** @deprecated Use {@link #addVoter(NodeId)}. */
-    @Deprecated
-    default Outcome add(NodeId node) {
-        return add(newCommandId(), node, NodeTable.DEFAULT_TIMEOUT);
+        return addVoter(newCommandId(), node, NodeTable.DEFAULT_TIMEOUT);
     }
 
     /**
@@ -46,23 +40,11 @@ public interface Log extends Repeatable {
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
-    default Outcome addVoter(CommandId commandId, NodeId node, Duration timeout) {
-        return add(commandId, node, timeout);
-    }
-
-    /** @deprecated Use {@link #addVoter(CommandId, NodeId, Duration)}. */
-    @Deprecated
-    Outcome add(CommandId commandId, NodeId node, Duration timeout);
+    Outcome addVoter(CommandId commandId, NodeId node, Duration timeout);
 
     /** Removes a node from the voters. */
     default Outcome removeVoter(NodeId node) {
-        return remove(node);
-    }
-
-    /** @deprecated Use {@link #removeVoter(NodeId)}. */
-    @Deprecated
-    default Outcome remove(NodeId node) {
-        return remove(newCommandId(), node, NodeTable.DEFAULT_TIMEOUT);
+        return removeVoter(newCommandId(), node, NodeTable.DEFAULT_TIMEOUT);
     }
 
     /**
@@ -75,13 +57,7 @@ public interface Log extends Repeatable {
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
-    default Outcome removeVoter(CommandId commandId, NodeId node, Duration timeout) {
-        return remove(commandId, node, timeout);
-    }
-
-    /** @deprecated Use {@link #removeVoter(CommandId, NodeId, Duration)}. */
-    @Deprecated
-    Outcome remove(CommandId commandId, NodeId node, Duration timeout);
+    Outcome removeVoter(CommandId commandId, NodeId node, Duration timeout);
 
     /**
      * Tests whether the cluster accepts writes, by sending a command that changes nothing. If the command is applied,

@@ -34,16 +34,8 @@ public interface Maintenance extends Repeatable {
     /** The maximum duration. */
     Duration MAX_TIME = Duration.ofDays(30);
 
-    /** @deprecated Use {@link #MAX_TIME}. */
-    @Deprecated
-    Duration LONGEST_TIME = MAX_TIME;
-
     /** The minimum duration. */
     Duration MIN_TIME = Duration.ofSeconds(1);
-
-    /** @deprecated Use {@link #MIN_TIME}. */
-    @Deprecated
-    Duration SHORTEST_TIME = MIN_TIME;
 
     /** The maximum length of a reason, in characters. */
     int MAX_REASON = 200;
@@ -88,9 +80,7 @@ public interface Maintenance extends Repeatable {
      * @param reason at most {@link #MAX_REASON} characters; may be empty
      * @param timeout how long to wait for the outcome
      */
-    default Outcome beginFor(CommandId commandId, String resource, Duration time, String reason, Duration timeout) {
-        throw new UnsupportedOperationException("this cluster supports maintenance of nodes only, not of " + resource);
-    }
+    Outcome beginFor(CommandId commandId, String resource, Duration time, String reason, Duration timeout);
 
     /**
      * Starts maintenance of a package like {@link #beginFor}, and keeps the package and its addresses running when its
@@ -102,10 +92,7 @@ public interface Maintenance extends Repeatable {
      *
      * @param packageName the name of the package, without a prefix
      */
-    default Outcome beginKeepRunning(
-            CommandId commandId, String packageName, Duration time, String reason, Duration timeout) {
-        throw new UnsupportedOperationException("this cluster cannot keep " + packageName + " running");
-    }
+    Outcome beginKeepRunning(CommandId commandId, String packageName, Duration time, String reason, Duration timeout);
 
     /**
      * Turns off maintenance mode for a failover package, a service or a machine. The call also succeeds if maintenance
@@ -113,9 +100,7 @@ public interface Maintenance extends Repeatable {
      *
      * @param resource as in {@link #beginFor}
      */
-    default Outcome endFor(CommandId commandId, String resource, Duration timeout) {
-        throw new UnsupportedOperationException("this cluster supports maintenance of nodes only, not of " + resource);
-    }
+    Outcome endFor(CommandId commandId, String resource, Duration timeout);
 
     /**
      * Checks a duration and returns it.

@@ -88,11 +88,5 @@ public interface NodeTable extends Repeatable {
      * Returns the outcome of an earlier command of any type, as far as this node knows it. If the result is
      * {@link Outcome.Unknown}, call this again later.
      */
-    default Outcome outcomeOf(CommandId commandId) {
-        return fateOf(commandId);
-    }
-
-    /** @deprecated Use {@link #outcomeOf(CommandId)}. */
-    @Deprecated
-    Outcome fateOf(CommandId commandId);
+    Outcome outcomeOf(CommandId commandId);
 }

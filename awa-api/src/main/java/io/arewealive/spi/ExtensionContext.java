@@ -1,12 +1,7 @@
 package io.arewealive.spi;
 
 import io.arewealive.Awa;
-import io.arewealive.config.Setting;
-import io.arewealive.event.AwaListener;
-import io.arewealive.event.EventStream;
-import io.arewealive.face.ServerTls;
 import io.arewealive.part.Registration;
-import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,11 +13,6 @@ public interface ExtensionContext extends ExtensionSettings {
     /** Returns the instance to manage. */
     Awa awa();
 
-    @Override
-    default List<Setting> effective() {
-        return awa().settings().effective();
-    }
-
     /**
      * Returns the object of this type that the host application passed to the builder, for example its
      * {@code MBeanServer}.
@@ -30,25 +20,19 @@ public interface ExtensionContext extends ExtensionSettings {
     <T> Optional<T> resource(Class<T> type);
 
     /**
-     * Returns whether the instance is embedded in an application rather than run by the launcher; false by default. A
+     * Returns whether the instance is embedded in an application rather than run by the launcher. A
      * management interface cannot abort the startup of an embedded instance; see {@link NodeExtension#open}.
      */
-    default boolean isEmbedded() {
-        return false;
-    }
+    boolean isEmbedded();
 
     /**
      * Returns the instance's data directory, in which this interface can store a small file; empty if the instance
      * stores nothing on disk.
      */
-    default Optional<Path> directory() {
-        return Optional.empty();
-    }
+    Optional<Path> directory();
 
     /** Returns the TLS configuration that uses the cluster's keys; empty if the instance has no keys. */
-    default Optional<ServerTls> tls() {
-        return Optional.empty();
-    }
+    Optional<ServerTls> tls();
 
     /**
      * Adds problems to the status of this instance. Replaces the problems that this interface reported earlier.
@@ -72,27 +56,7 @@ public interface ExtensionContext extends ExtensionSettings {
      * <p>The receiver also gets events with the number 0: when the quorum is lost, when the quorum is regained, and
      * after a gap in the events. After a gap, the receiver gets a {@code RESYNC} event, followed by the open alerts.
      *
-     * <p>The default implementation is for contexts that are not provided by a node. It sends each cluster event once,
-     * while the instance is the Raft leader.
-     *
      * @param name the receiver name, consisting of letters, digits and {@code ._-}
      */
-    default Registration deliverTo(String name, EventReceiver receiver) {
-        AwaListener listener = event -> {
-            ClusterStatus status = awa().status();
-            if (event.stream() == EventStream.CLUSTER
-                    && status.leader().equals(Optional.of(status.viewer()))
-                    && receiver.accepts(event)) {
-                receiver.send(List.of(event), failure -> {});
-            }
-        };
-        awa().addListener(listener);
-        return () -> awa().removeListener(listener);
-    }
-
-    /** Adapts a context of the deprecated type to this type, for code that calls an extension directly. */
-    @SuppressWarnings("deprecation")
-    static ExtensionContext of(io.arewealive.face.FaceContext former) {
-        return new FormerContext(former);
-    }
+    Registration deliverTo(String name, EventReceiver receiver);
 }

@@ -152,49 +152,14 @@ public record ClusterStatus(
                     row.texts("voters"),
                     row.text("security"),
                     List.of(),
-                    List.of()));
+                    List.of(),
+                    Sections.EMPTY));
 
     /** Copies the lists. */
     public ClusterStatus {
         voters = List.copyOf(voters);
         nodes = List.copyOf(nodes);
         problems = List.copyOf(problems);
-    }
-
-    /** Creates a status with empty sections. */
-    public ClusterStatus(
-            String cluster,
-            Instant takenAt,
-            String viewer,
-            NodeId viewerId,
-            long version,
-            ChangeHash hash,
-            boolean synced,
-            boolean quorum,
-            Optional<String> leader,
-            long term,
-            long epoch,
-            List<String> voters,
-            String security,
-            List<NodeStatus> nodes,
-            List<Problem> problems) {
-        this(
-                cluster,
-                takenAt,
-                viewer,
-                viewerId,
-                version,
-                hash,
-                synced,
-                quorum,
-                leader,
-                term,
-                epoch,
-                voters,
-                security,
-                nodes,
-                problems,
-                Sections.EMPTY);
     }
 
     /** Returns a copy in which the rows of one section are replaced. */

@@ -30,11 +30,6 @@ public record LocalState(Phase phase, Duration statusAge, Optional<Instant> keyE
         FAILED
     }
 
-    /** Creates the state of a node that has an up-to-date status, no keys and no data directory. */
-    public LocalState(Phase phase) {
-        this(phase, Duration.ZERO, Optional.empty(), Optional.empty());
-    }
-
     /** Returns whether the main loop is working. This does not depend on the quorum, the disk or other nodes. */
     public boolean isAlive() {
         return phase != Phase.FAILED && statusAge.compareTo(MAX_STATUS_AGE) < 0;

@@ -50,9 +50,4 @@ public record Problem(ProblemCode code, Severity severity, String subject, Strin
     public static String displaySubject(String subject) {
         return subject.startsWith("schedule ") ? "job " + subject.substring("schedule ".length()) : subject;
     }
-
-    /** Creates a problem with the code {@link ProblemCode#UNKNOWN}. */
-    public Problem(Severity severity, String subject, String message, String remedy) {
-        this(ProblemCode.UNKNOWN, severity, subject, message, remedy);
-    }
 }

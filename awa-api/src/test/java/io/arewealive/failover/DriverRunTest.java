@@ -25,7 +25,7 @@ class DriverRunTest {
     private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
     private final List<Duration> resignations = Collections.synchronizedList(new ArrayList<>());
     private final AtomicReference<String> injectedFault = new AtomicReference<>("");
-    private volatile boolean onlyTells;
+    private volatile boolean isNotification;
     private final DriverRun run = new DriverRun(
             "proxy", "master", "n1", new Recorder(), DriverRunTest::newDaemonThread, () -> NOON, resignations::add);
 
@@ -56,7 +56,7 @@ class DriverRunTest {
 
         @Override
         public boolean isNotification() {
-            return onlyTells;
+            return isNotification;
         }
 
         @Override
@@ -142,7 +142,7 @@ class DriverRunTest {
     @Tag("slow")
     void failingReporterNeitherResignsNorDelaysStop() throws Exception {
         assertEquals(Duration.ofSeconds(22), run.closeTimeout());
-        onlyTells = true;
+        isNotification = true;
         assertEquals(Duration.ofSeconds(4), run.closeTimeout());
         injectFault("start");
         setTakeover(7);

@@ -56,6 +56,6 @@ class HealthTest {
     void usesSeverityOfProblem(Severity severity, Health health) {
         var nodes = List.of(node("db-1", NodeState.ONLINE, ""));
 
-        assertEquals(health, Health.of(cluster(nodes, new Problem(severity, "store", "m", "r"))));
+        assertEquals(health, Health.of(cluster(nodes, new Problem(ProblemCode.UNKNOWN, severity, "store", "m", "r"))));
     }
 }

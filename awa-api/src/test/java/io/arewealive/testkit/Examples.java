@@ -81,6 +81,7 @@ public final class Examples {
                 Optional.of(NOON),
                 List.of("web-1", "web-2"),
                 List.of("web-2 is not online", "priority 0, 1 candidate is online"),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -93,7 +94,8 @@ public final class Examples {
                 RunState.FAILED,
                 NOON,
                 Optional.of(NOON.plusSeconds(1)),
-                Optional.of("no space left"));
+                Optional.of("no space left"),
+                Optional.empty());
     }
 
     private static DriverStatus proxy() {

@@ -12,6 +12,7 @@ import io.arewealive.status.NodeKind;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Sections;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,7 @@ public final class Statuses {
                 Optional.of(NOON),
                 List.of("db-1", "db-2"),
                 List.of("db-2 held it: its process ended", "priority 0, 1 candidate is online"),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -116,7 +118,8 @@ public final class Statuses {
                 Optional.empty(),
                 List.of("db-1", "db-2"),
                 List.of(),
-                Optional.of(problem));
+                Optional.of(problem),
+                Optional.empty());
     }
 
     /** A cluster with a leader and a quorum. */
@@ -146,6 +149,7 @@ public final class Statuses {
                 List.of("db-1", "db-2"),
                 "loopback",
                 nodes,
-                List.of(problems));
+                List.of(problems),
+                Sections.EMPTY);
     }
 }

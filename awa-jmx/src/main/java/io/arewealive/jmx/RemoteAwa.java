@@ -115,8 +115,7 @@ public final class RemoteAwa implements Server {
     }
 
     @Override
-    @Deprecated
-    public ClusterStatus askStatus(Duration timeout) {
+    public ClusterStatus refreshStatus(Duration timeout) {
         var answer = link.invoke("Cluster", "askStatus", timeout, timeout.toMillis());
         return ClusterStatusShape.read(Row.of((CompositeData) answer));
     }

@@ -33,14 +33,12 @@ record RemoteLog(Link link, String author) implements Log {
     }
 
     @Override
-    @Deprecated
-    public Outcome add(CommandId commandId, NodeId node, Duration timeout) {
+    public Outcome addVoter(CommandId commandId, NodeId node, Duration timeout) {
         return RemoteCommand.run(link, author, TYPE, "addMember", commandId, timeout, node.toString());
     }
 
     @Override
-    @Deprecated
-    public Outcome remove(CommandId commandId, NodeId node, Duration timeout) {
+    public Outcome removeVoter(CommandId commandId, NodeId node, Duration timeout) {
         return RemoteCommand.run(link, author, TYPE, "removeMember", commandId, timeout, node.toString());
     }
 

@@ -86,8 +86,7 @@ record RemoteNodeTable(Link link, String author) implements NodeTable {
     }
 
     @Override
-    @Deprecated
-    public Outcome fateOf(CommandId commandId) {
+    public Outcome outcomeOf(CommandId commandId) {
         return OutcomeShape.read(row(link.invoke(TYPE, "fateOf", Duration.ZERO, commandId.toString())));
     }
 

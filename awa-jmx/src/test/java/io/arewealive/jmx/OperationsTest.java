@@ -132,7 +132,7 @@ class OperationsTest {
 
     @Test
     void convertsInternalFailureToJdkException() {
-        awa.onAskStatus(() -> {
+        awa.onRefreshStatus(() -> {
             throw new RemoteAwaException(RemoteAwaException.Reason.NO_NODE, "planted");
         });
 

@@ -222,7 +222,7 @@ class RemoteAwaIT {
     @Test
     void timesOutDuringCall() {
         var release = new CountDownLatch(1);
-        awa.onAskStatus(() -> await(release));
+        awa.onRefreshStatus(() -> await(release));
         try (var impatient = RemoteAwa.connect(connector.url(), "operator", "secret", Duration.ofMillis(500))) {
             var failure = assertThrows(RemoteAwaException.class, () -> impatient.refreshStatus(Duration.ofMillis(1)));
 

@@ -19,6 +19,7 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.fake.FakeAwa;
@@ -198,7 +199,8 @@ final class ExampleNode extends FakeContext {
                 "loopback",
                 nodes,
                 List.of(new Problem(
-                        ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "web-2", "offline: process ended", "start it")));
+                        ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "web-2", "offline: process ended", "start it")),
+                Sections.EMPTY);
         return Examples.addTo(plain).with(Section.LEADERSHIPS, List.of(Examples.master(name)));
     }
 }

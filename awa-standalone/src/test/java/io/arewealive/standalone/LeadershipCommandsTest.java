@@ -16,6 +16,7 @@ import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.status.ZoneStatus;
@@ -103,6 +104,7 @@ class LeadershipCommandsTest extends CommandTestBase {
                 RunState.DONE,
                 NOON,
                 Optional.of(NOON.plusSeconds(7)),
+                Optional.empty(),
                 Optional.empty());
         awa.servers.withStatus(cluster(List.of()).with(Section.SCHEDULES, List.of(done)));
 
@@ -119,8 +121,12 @@ class LeadershipCommandsTest extends CommandTestBase {
 
     @Test
     void rehearseShowsEffectOfNodeLoss() {
-        var hint =
-                new Problem(Severity.INFO, "cluster", "the loss of db-2 would stop all writes", "have two more nodes");
+        var hint = new Problem(
+                ProblemCode.UNKNOWN,
+                Severity.INFO,
+                "cluster",
+                "the loss of db-2 would stop all writes",
+                "have two more nodes");
         var nodes = List.of(node("db-1", NodeState.ONLINE, ""), node("db-2", NodeState.ONLINE, ""));
         awa.servers.withStatus(cluster(nodes)
                 .with(nodes, List.of(hint))

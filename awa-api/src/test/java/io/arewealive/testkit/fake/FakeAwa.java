@@ -2,7 +2,7 @@ package io.arewealive.testkit.fake;
 
 import io.arewealive.Awa;
 import io.arewealive.Cluster;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckResult.CheckState;
 import io.arewealive.check.CheckRun;
@@ -18,16 +18,14 @@ import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.event.Events;
+import io.arewealive.failover.Jobs;
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.failover.LockStatus;
+import io.arewealive.failover.Packages;
 import io.arewealive.health.HealthCheck;
 import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthReporter;
-import io.arewealive.heartbeat.Heartbeat;
-import io.arewealive.heartbeat.InstanceProvider;
-import io.arewealive.heartbeat.Probe;
-import io.arewealive.heartbeat.ProbeProvider;
-import io.arewealive.heartbeat.Service;
-import io.arewealive.heartbeat.Worker;
+import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.maintenance.Maintenance;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
@@ -43,6 +41,7 @@ import io.arewealive.status.PeerListener;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import java.time.Duration;
@@ -82,7 +81,7 @@ public final class FakeAwa implements Awa {
     private volatile UnaryOperator<ClusterStatus> view = UnaryOperator.identity();
     private volatile ClusterStatus published;
     private volatile Supplier<ClusterStatus> status = () -> published;
-    private volatile Runnable onAskStatus = () -> {};
+    private volatile Runnable onRefreshStatus = () -> {};
 
     public FakeAwa(String cluster, String name) {
         this.cluster = cluster;
@@ -117,6 +116,7 @@ public final class FakeAwa implements Awa {
                                         Optional.empty(),
                                         List.of("web-3"),
                                         List.of(),
+                                        Optional.empty(),
                                         Optional.empty()))));
         awa.exec().run("reload");
         return awa;
@@ -138,8 +138,8 @@ public final class FakeAwa implements Awa {
         publish();
     }
 
-    public void onAskStatus(Runnable action) {
-        onAskStatus = action;
+    public void onRefreshStatus(Runnable action) {
+        onRefreshStatus = action;
     }
 
     public int listenerCount() {
@@ -204,12 +204,15 @@ public final class FakeAwa implements Awa {
 
     @Override
     public LocalState localState() {
-        return localState.orElseGet(Awa.super::localState);
+        return localState.orElseGet(() -> new LocalState(
+                status().synced() ? LocalState.Phase.RUNNING : LocalState.Phase.JOINING,
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty()));
     }
 
     @Override
-    @Deprecated
-    public Questions questions() {
+    public Requests requests() {
         throw new UnsupportedOperationException("management asks no other nodes");
     }
 
@@ -245,32 +248,33 @@ public final class FakeAwa implements Awa {
     }
 
     @Override
-    @Deprecated
-    public Heartbeat heartbeat() {
-        return new Heartbeat() {
-            @Override
-            public Registration addService(Service service, Probe probe) {
-                return () -> {};
-            }
+    public Monitoring monitoring() {
+        throw new UnsupportedOperationException("management monitors no services");
+    }
 
-            @Override
-            @Deprecated
-            public Registration addKind(ProbeProvider provider) {
-                return () -> {};
-            }
+    @Override
+    public boolean awaitsFirstJoin() {
+        return false;
+    }
 
-            @Override
-            @Deprecated
-            public Registration addInstances(String name, InstanceProvider provider, Duration interval) {
-                return () -> {};
-            }
+    @Override
+    public List<LockStatus> locks(Duration timeout) {
+        throw new UnsupportedOperationException("the fake holds no locks");
+    }
 
-            @Override
-            @Deprecated
-            public Registration addWorker(String name, Worker worker) {
-                return () -> {};
-            }
-        };
+    @Override
+    public String renewKeys() {
+        throw new UnsupportedOperationException("the fake has no keys");
+    }
+
+    @Override
+    public Packages packages() {
+        throw new UnsupportedOperationException("this cluster does not support operations on packages");
+    }
+
+    @Override
+    public Jobs jobs() {
+        throw new UnsupportedOperationException("this cluster does not support operations on jobs");
     }
 
     @Override
@@ -289,9 +293,8 @@ public final class FakeAwa implements Awa {
     }
 
     @Override
-    @Deprecated
-    public ClusterStatus askStatus(Duration timeout) {
-        onAskStatus.run();
+    public ClusterStatus refreshStatus(Duration timeout) {
+        onRefreshStatus.run();
         return status.get();
     }
 
@@ -414,7 +417,8 @@ public final class FakeAwa implements Awa {
                         Severity.WARNING,
                         "web-2",
                         "silent for 3.1 s",
-                        "look whether its process is paused")));
+                        "look whether its process is paused")),
+                Sections.EMPTY);
         published = view.apply(plain);
     }
 

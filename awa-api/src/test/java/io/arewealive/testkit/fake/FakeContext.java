@@ -1,7 +1,14 @@
 package io.arewealive.testkit.fake;
 
 import io.arewealive.Awa;
+import io.arewealive.config.Setting;
+import io.arewealive.event.AwaListener;
+import io.arewealive.event.EventStream;
+import io.arewealive.part.Registration;
+import io.arewealive.spi.EventReceiver;
 import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.ServerTls;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -58,5 +65,35 @@ public class FakeContext implements ExtensionContext {
     @Override
     public void reportProblems(List<Problem> problems) {
         reportedProblems.addAll(problems);
+    }
+
+    @Override
+    public List<Setting> effective() {
+        return awa.settings().effective();
+    }
+
+    @Override
+    public boolean isEmbedded() {
+        return false;
+    }
+
+    @Override
+    public Optional<ServerTls> tls() {
+        return Optional.empty();
+    }
+
+    /** Sends each cluster event once, while the node is the Raft leader. */
+    @Override
+    public Registration deliverTo(String name, EventReceiver receiver) {
+        AwaListener listener = event -> {
+            ClusterStatus status = awa.status();
+            if (event.stream() == EventStream.CLUSTER
+                    && status.leader().equals(Optional.of(status.viewer()))
+                    && receiver.accepts(event)) {
+                receiver.send(List.of(event), failure -> {});
+            }
+        };
+        awa.addListener(listener);
+        return () -> awa.removeListener(listener);
     }
 }

@@ -1,22 +1,27 @@
 package io.arewealive.testkit.fake;
 
-import io.arewealive.failover.Attendance;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobTask;
+import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
 import io.arewealive.failover.Takeover;
 import io.arewealive.part.Registration;
+import io.arewealive.spi.Attendance;
+import io.arewealive.spi.RemoteHooks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
 /** Responds to drivers in other processes. The test decides whether this node is the leader. */
-public final class FakeFailover implements Failover {
+public final class FakeFailover implements Failover, RemoteHooks {
 
     private Optional<Takeover> takeover = Optional.empty();
     private volatile Set<String> held = Set.of();
@@ -44,8 +49,8 @@ public final class FakeFailover implements Failover {
     }
 
     @Override
-    @Deprecated
-    public synchronized Attendance attend(DriverStatus how, Duration stop, Duration wait) throws InterruptedException {
+    public synchronized Attendance pollRemoteHook(DriverStatus how, Duration stop, Duration wait)
+            throws InterruptedException {
         long end = System.nanoTime() + wait.toNanos();
         while (how.token().orElse(0) == takeover.map(Takeover::token).orElse(0L) && System.nanoTime() - end < 0) {
             wait(1 + wait.toMillis() / 10);
@@ -54,8 +59,7 @@ public final class FakeFailover implements Failover {
     }
 
     @Override
-    @Deprecated
-    public synchronized void dismiss(String driver) {
+    public synchronized void removeRemoteHook(String driver) {
         dismissed = Optional.of(driver);
     }
 
@@ -70,13 +74,42 @@ public final class FakeFailover implements Failover {
     }
 
     @Override
-    @Deprecated
-    public Registration addDriver(String name, String leadership, Driver driver) {
+    public Registration addHook(String name, String leadership, Driver driver) {
         throw new UnsupportedOperationException("management drives nothing");
     }
 
     @Override
     public Optional<ClusterLock> tryLock(String name, Duration atMost) {
+        throw new UnsupportedOperationException("management locks nothing");
+    }
+
+    @Override
+    public Optional<String> leaderOf(String name) {
+        return Optional.empty();
+    }
+
+    @Override
+    public long lostLeases() {
+        return 0;
+    }
+
+    @Override
+    public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
+        throw new UnsupportedOperationException("management runs nothing");
+    }
+
+    @Override
+    public LockAttempt attemptLock(String name, Duration atMost) {
+        throw new UnsupportedOperationException("management locks nothing");
+    }
+
+    @Override
+    public LockAttempt awaitLock(String name, Duration atMost, Duration timeout) {
+        throw new UnsupportedOperationException("management locks nothing");
+    }
+
+    @Override
+    public LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) {
         throw new UnsupportedOperationException("management locks nothing");
     }
 }

@@ -78,14 +78,12 @@ public final class FakeLog implements Log {
     }
 
     @Override
-    @Deprecated
-    public Outcome add(CommandId commandId, NodeId node, Duration timeout) {
+    public Outcome addVoter(CommandId commandId, NodeId node, Duration timeout) {
         return new Outcome.Pending(commandId, "it has not caught up");
     }
 
     @Override
-    @Deprecated
-    public Outcome remove(CommandId commandId, NodeId node, Duration timeout) {
+    public Outcome removeVoter(CommandId commandId, NodeId node, Duration timeout) {
         return new Outcome.Refused(commandId, Refusal.INVALID, "nobody else may vote");
     }
 

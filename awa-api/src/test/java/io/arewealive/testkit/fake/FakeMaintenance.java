@@ -46,4 +46,20 @@ final class FakeMaintenance implements Maintenance {
         onChange.run();
         return new Outcome.Done(commandId, 1, false, 1);
     }
+
+    @Override
+    public Outcome beginFor(CommandId commandId, String resource, Duration time, String reason, Duration timeout) {
+        throw new UnsupportedOperationException("the fake has windows of nodes only");
+    }
+
+    @Override
+    public Outcome beginKeepRunning(
+            CommandId commandId, String packageName, Duration time, String reason, Duration timeout) {
+        throw new UnsupportedOperationException("the fake has windows of nodes only");
+    }
+
+    @Override
+    public Outcome endFor(CommandId commandId, String resource, Duration timeout) {
+        throw new UnsupportedOperationException("the fake has windows of nodes only");
+    }
 }

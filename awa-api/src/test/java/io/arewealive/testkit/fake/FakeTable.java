@@ -137,8 +137,7 @@ public final class FakeTable implements NodeTable {
     }
 
     @Override
-    @Deprecated
-    public synchronized Outcome fateOf(CommandId commandId) {
+    public synchronized Outcome outcomeOf(CommandId commandId) {
         return changes.stream()
                 .filter(change -> change.commandId().equals(commandId))
                 .findFirst()

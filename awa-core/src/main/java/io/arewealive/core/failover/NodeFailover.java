@@ -26,10 +26,10 @@ import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.StartupWait;
-import io.arewealive.failover.Attendance;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.Failover;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.LeaderTask;
@@ -38,9 +38,11 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
-import io.arewealive.internal.CurrentFailover;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
+import io.arewealive.spi.ApplicationLifecycle;
+import io.arewealive.spi.Attendance;
+import io.arewealive.spi.RemoteHooks;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +61,8 @@ import java.util.function.Function;
  * Implements {@code Failover}, and owns the rules thread, which evaluates leaderships, jobs and locks. The thread is
  * started when it is first needed. Thread-safe.
  */
-public final class NodeFailover implements CurrentFailover, LeadershipController.RuleThread, AutoCloseable {
+public final class NodeFailover
+        implements Failover, ApplicationLifecycle, RemoteHooks, LeadershipController.RuleThread, AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
@@ -400,11 +403,6 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     }
 
     @Override
-    public void finishJobs(Duration stopTimeout) {
-        jobs.finish(stopTimeout, Duration.ZERO);
-    }
-
-    @Override
     public void finishJobs(Duration stopTimeout, Duration timeout) {
         jobs.finish(stopTimeout, timeout);
     }
@@ -425,7 +423,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
      */
     public void finishWork() {
         long startNanos = now();
-        leaderships.finishAround(() -> finishJobs(JobOptions.DEFAULT_STOP_TIMEOUT));
+        leaderships.finishAround(() -> finishJobs(JobOptions.DEFAULT_STOP_TIMEOUT, Duration.ZERO));
         hasWaitedForWork = now() - startNanos > STOP_TIMEOUT.toNanos();
     }
 

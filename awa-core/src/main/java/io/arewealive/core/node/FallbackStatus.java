@@ -11,6 +11,7 @@ import io.arewealive.node.Node;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +40,8 @@ public final class FallbackStatus {
                         List.of(),
                         security,
                         List.of(),
-                        List.of()),
+                        List.of(),
+                        Sections.EMPTY),
                 List.of(),
                 TableView.EMPTY,
                 Map.of(),
@@ -88,7 +90,8 @@ public final class FallbackStatus {
                         s.voters(),
                         s.security(),
                         s.nodes(),
-                        List.of(problem)),
+                        List.of(problem),
+                        Sections.EMPTY),
                 List.of(),
                 last.table(),
                 last.settings(),

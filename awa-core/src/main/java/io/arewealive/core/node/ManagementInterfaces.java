@@ -15,14 +15,13 @@ import io.arewealive.core.settings.ExtensionRules;
 import io.arewealive.core.settings.Extensions;
 import io.arewealive.core.settings.MissingModules;
 import io.arewealive.core.settings.SharedSettings;
-import io.arewealive.face.FaceContext;
-import io.arewealive.face.ServerTls;
 import io.arewealive.part.Registration;
 import io.arewealive.show.FailureText;
 import io.arewealive.spi.ApplicationStart;
 import io.arewealive.spi.EventReceiver;
 import io.arewealive.spi.ExtensionContext;
 import io.arewealive.spi.NodeExtension;
+import io.arewealive.spi.ServerTls;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -62,7 +61,6 @@ final class ManagementInterfaces implements AutoCloseable {
         this.delayed = new DelayedInterfaces(statusAssembler, threads, clock, this::retry);
     }
 
-    @SuppressWarnings("deprecation") // also serves extensions that use FaceContext
     private record Context(
             String interfaceName,
             Awa awa,
@@ -72,7 +70,7 @@ final class ManagementInterfaces implements AutoCloseable {
             StatusAssembler statusAssembler,
             Threads threads,
             BiFunction<String, EventReceiver, Registration> receivers)
-            implements ExtensionContext, FaceContext {
+            implements ExtensionContext {
 
         Context with(AwaConfig changed) {
             return new Context(interfaceName, awa, changed, plan, tls, statusAssembler, threads, receivers);
@@ -106,12 +104,6 @@ final class ManagementInterfaces implements AutoCloseable {
         @Override
         public void reportProblems(List<Problem> problems) {
             statusAssembler.setProblems(interfaceName, problems);
-        }
-
-        @Override
-        @Deprecated
-        public void tell(List<Problem> problems) {
-            reportProblems(problems);
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
 import io.arewealive.core.settings.keys.ExtensionKeys;
 import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.spi.ExtensionSettings;
 import io.arewealive.spi.NodeExtension;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * Lets each management interface validate its settings as a whole, in addition to the validation of the individual
  * values.
  */
-public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
+public record ExtensionRules(AwaConfig config) implements ExtensionSettings {
 
     @Override
     public Optional<String> setting(String key) {

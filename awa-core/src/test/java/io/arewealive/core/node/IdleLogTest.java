@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.fake.FakeAwa;
 import java.time.Duration;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class IdleLogTest {
     @Test
     void warnsWithCauseAfterHalfAMinuteAndThenEveryTenMinutes() {
-        var cause = new Problem(Severity.WARNING, "discovery", "the table is missing", "create it");
+        var cause =
+                new Problem(ProblemCode.UNKNOWN, Severity.WARNING, "discovery", "the table is missing", "create it");
         ClusterStatus status = ClusterStatus.COLUMNS
                 .with(new FakeAwa("orders", "web-1").status(), Map.of("quorum", false))
                 .with(List.of(), List.of(cause));

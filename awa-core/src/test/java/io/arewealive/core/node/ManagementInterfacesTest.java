@@ -18,6 +18,7 @@ import io.arewealive.spi.ExtensionContext;
 import io.arewealive.spi.NodeExtension;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Instant;
@@ -46,7 +47,8 @@ class ManagementInterfacesTest {
             List.of("web-1"),
             "loopback",
             List.of(),
-            List.of());
+            List.of(),
+            Sections.EMPTY);
 
     private final Threads threads = new Threads("web-1", System::nanoTime);
     private final StatusAssembler statusAssembler = StatusAssemblerTest.assembler(

@@ -9,6 +9,7 @@ import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.EventStream;
 import io.arewealive.failover.Leadership;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.spi.ApplicationLifecycle;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Ports;
@@ -131,7 +132,7 @@ class SlowLeaderWorkIT {
             Runnable shutdown = closing::close;
             if (isClosedFirst) {
                 leadership.close();
-                shutdown = () -> closing.failover().finishLeaderTasks(Duration.ofMinutes(5));
+                shutdown = () -> ((ApplicationLifecycle) closing.failover()).finishLeaderTasks(Duration.ofMinutes(5));
             } else {
                 leadership.setStopTimeout(Duration.ofMinutes(5));
             }

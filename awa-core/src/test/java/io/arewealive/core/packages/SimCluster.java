@@ -29,6 +29,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -319,6 +320,7 @@ final class SimCluster {
                 rows.stream().map(NodeStatus::name).toList(),
                 "loopback",
                 rows,
-                List.of());
+                List.of(),
+                Sections.EMPTY);
     }
 }

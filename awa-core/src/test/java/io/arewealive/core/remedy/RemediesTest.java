@@ -121,7 +121,7 @@ class RemediesTest {
                 receiver = call.group(1) == null ? root : PackageChange.class;
             }
             Optional<Method> method = Stream.of(receiver.getMethods())
-                    .filter(each -> each.getName().equals(call.group(2)) && !each.isAnnotationPresent(Deprecated.class))
+                    .filter(each -> each.getName().equals(call.group(2)))
                     .findAny();
             assertTrue(method.isPresent(), text + ": no method " + call.group(2));
             receiver = method.get().getReturnType();

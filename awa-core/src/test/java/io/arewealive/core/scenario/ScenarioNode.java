@@ -161,7 +161,8 @@ public final class ScenarioNode {
                 quorum
                         ? List.of()
                         : List.of(new Problem(
-                                ProblemCode.NO_QUORUM, Severity.CRITICAL, "cluster", "no quorum", "start the others")));
+                                ProblemCode.NO_QUORUM, Severity.CRITICAL, "cluster", "no quorum", "start the others")),
+                Sections.EMPTY);
         return new NodeSnapshot(
                 status,
                 List.of(),

@@ -29,6 +29,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Fitness;
 import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Sections;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,7 +122,8 @@ final class HolderSimulation extends World {
                     List.of(),
                     "loopback",
                     nodes,
-                    List.of());
+                    List.of(),
+                    Sections.EMPTY);
             host.published = Optional.of(new NodeSnapshot(
                     status,
                     List.of(),

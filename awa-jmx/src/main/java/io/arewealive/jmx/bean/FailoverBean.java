@@ -1,6 +1,5 @@
 package io.arewealive.jmx.bean;
 
-import io.arewealive.failover.Attendance;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
 import io.arewealive.failover.Failover;
@@ -12,6 +11,8 @@ import io.arewealive.jmx.open.Operation.Impact;
 import io.arewealive.jmx.open.Parameter;
 import io.arewealive.jmx.shape.Shapes;
 import io.arewealive.show.Words;
+import io.arewealive.spi.Attendance;
+import io.arewealive.spi.RemoteHooks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -77,10 +78,17 @@ final class FailoverBean {
                         SimpleType.BOOLEAN,
                         List.of(Parameter.text(DRIVER, "Name of the driver.")),
                         arguments -> {
-                            failover.removeRemoteHook(arguments.text(DRIVER));
+                            remoteHooks(failover).removeRemoteHook(arguments.text(DRIVER));
                             return true;
                         }))
                 .build();
+    }
+
+    private static RemoteHooks remoteHooks(Failover failover) {
+        if (failover instanceof RemoteHooks hooks) {
+            return hooks;
+        }
+        throw new UnsupportedOperationException("this node does not support hooks in other processes");
     }
 
     private static Attendance attend(Failover failover, LongPollWaiters waiters, Arguments arguments) {
@@ -95,8 +103,8 @@ final class FailoverBean {
         var wait = LongPollWaiters.read(arguments);
         boolean waits = waiters.tryEnter(wait);
         try {
-            return failover.pollRemoteHook(
-                    status, Duration.ofMillis(arguments.number("stop")), waits ? wait : Duration.ZERO);
+            return remoteHooks(failover)
+                    .pollRemoteHook(status, Duration.ofMillis(arguments.number("stop")), waits ? wait : Duration.ZERO);
         } catch (InterruptedException e) {
             throw LongPollWaiters.interrupted("change", e);
         } finally {

@@ -4,13 +4,13 @@ import io.arewealive.config.Setting;
 import io.arewealive.event.Event;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.NamedCommand;
-import io.arewealive.failover.Attendance;
 import io.arewealive.jmx.open.Shape;
 import io.arewealive.kv.KvLease;
 import io.arewealive.kv.KvStats;
 import io.arewealive.log.LogMember;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeChange;
+import io.arewealive.spi.Attendance;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 

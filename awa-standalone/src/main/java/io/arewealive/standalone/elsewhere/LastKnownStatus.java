@@ -7,6 +7,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,8 @@ final class LastKnownStatus {
                         "the local server does not respond, and " + others + "; this is the node table that "
                                 + known.self() + " had at " + known.at()
                                 + ", and the current state of the nodes is unknown",
-                        "run awa status on another host, or start the local server with: " + startCommand)));
+                        "run awa status on another host, or start the local server with: " + startCommand)),
+                Sections.EMPTY);
     }
 
     private static NodeStatus unknown(KnownNodes.Row row, KnownNodes known, Map<String, String> reasons) {

@@ -15,8 +15,6 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.arewealive.status.Problem;
-import io.arewealive.status.Severity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
@@ -86,14 +84,6 @@ record ModuleRules(String root) {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(java.io.ObjectInputStream.class, java.io.ObjectOutputStream.class)
-                .allowEmptyShould(true);
-    }
-
-    /** The constructor without a code is for the extensions of others. */
-    ArchRule problemsHaveCodes() {
-        return noClasses()
-                .should()
-                .callConstructor(Problem.class, Severity.class, String.class, String.class, String.class)
                 .allowEmptyShould(true);
     }
 
@@ -171,7 +161,6 @@ record ModuleRules(String root) {
                 onlyCoreUsesItsLibraries(),
                 onlySnmpUsesSnmp4j(),
                 noClassUsesJavaSerialization(),
-                problemsHaveCodes(),
                 onlyProgramsExit(),
                 onlyProgramsPrint(),
                 onlyThreadPackageCreatesThreads(),

@@ -48,11 +48,6 @@ class ModuleRulesTest {
     }
 
     @Test
-    void detectsProblemWithoutCode() {
-        assertEquals(Set.of("core.OmitsTheCode"), offenders(rules.problemsHaveCodes()));
-    }
-
-    @Test
     void detectsJavaSerialization() {
         assertEquals(Set.of("core.Deserializes", "core.Serializes"), offenders(rules.noClassUsesJavaSerialization()));
     }

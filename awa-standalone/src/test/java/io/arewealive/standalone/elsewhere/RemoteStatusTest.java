@@ -8,6 +8,7 @@ import io.arewealive.status.Health;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
 import java.util.List;
@@ -17,8 +18,9 @@ class RemoteStatusTest {
 
     private static final NodeStatus DB_1 = Statuses.node("db-1", NodeState.ONLINE, "");
     private static final NodeStatus DB_2 = Statuses.node("db-2", NodeState.ONLINE, "");
-    private static final Problem LOST = new Problem(Severity.CRITICAL, "db-9", "offline", "");
-    private static final Problem KNOWN = new Problem(Severity.INFO, "cluster", "the loss of …", "");
+    private static final Problem LOST = new Problem(ProblemCode.UNKNOWN, Severity.CRITICAL, "db-9", "offline", "");
+    private static final Problem KNOWN =
+            new Problem(ProblemCode.UNKNOWN, Severity.INFO, "cluster", "the loss of …", "");
 
     @Test
     void ordersLocalServerProblemBySeverity() {
@@ -44,9 +46,14 @@ class RemoteStatusTest {
     void saysWhereRemediesWork() {
         ClusterStatus seen = Statuses.cluster(
                 List.of(DB_1, DB_2),
-                new Problem(Severity.WARNING, "db-2", "left", "delete it with: awa node delete db-2"),
                 new Problem(
-                        Severity.INFO, "cluster", "the loss of …", "add a witness: awa server --witness --join a:1"));
+                        ProblemCode.UNKNOWN, Severity.WARNING, "db-2", "left", "delete it with: awa node delete db-2"),
+                new Problem(
+                        ProblemCode.UNKNOWN,
+                        Severity.INFO,
+                        "cluster",
+                        "the loss of …",
+                        "add a witness: awa server --witness --join a:1"));
 
         assertEquals(
                 List.of(

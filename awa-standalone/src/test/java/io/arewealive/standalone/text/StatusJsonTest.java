@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.health.HealthState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
@@ -24,7 +25,7 @@ class StatusJsonTest {
 
     private static final JsonObject JSON = StatusJson.of(cluster(
             List.of(node("db-1", NodeState.ONLINE, ""), Statuses.unknownNode("db-9")),
-            new Problem(Severity.WARNING, "db-9", "was never heard", "start it")));
+            new Problem(ProblemCode.UNKNOWN, Severity.WARNING, "db-9", "was never heard", "start it")));
 
     @Test
     void containsAllFieldsInOrder() {

@@ -12,6 +12,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
@@ -33,7 +34,7 @@ class StatusTableTest {
                     node("db-1", NodeState.ONLINE, ""),
                     node("database-22", NodeState.OFFLINE, "unreachable"),
                     node("db-3", NodeState.SUSPECT, "silent for 0.6 s")),
-            new Problem(Severity.CRITICAL, "database-22", "is offline", "look at its host"));
+            new Problem(ProblemCode.UNKNOWN, Severity.CRITICAL, "database-22", "is offline", "look at its host"));
 
     @Test
     void alignsColumns() {
@@ -187,7 +188,8 @@ class StatusTableTest {
                 .toList();
         String remedy = "reach its host; if it runs, look at the way between both at port 7800 ".repeat(2);
         Problem[] problems = IntStream.range(0, 12)
-                .mapToObj(i -> new Problem(i == 0 ? Severity.CRITICAL : Severity.INFO, "db-" + i, "offline", remedy))
+                .mapToObj(i -> new Problem(
+                        ProblemCode.UNKNOWN, i == 0 ? Severity.CRITICAL : Severity.INFO, "db-" + i, "offline", remedy))
                 .toArray(Problem[]::new);
         ClusterStatus status = cluster(nodes, problems);
 

@@ -14,6 +14,7 @@ import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
@@ -51,7 +52,7 @@ public final class ExampleCluster {
             change(name, Map.of("role", role, "host", "10.0." + number / 256 + "." + number % 256));
             setState(name, NodeState.ONLINE, "");
         }
-        awa.setLocalState(new LocalState(LocalState.Phase.RUNNING));
+        awa.setLocalState(new LocalState(LocalState.Phase.RUNNING, Duration.ZERO, Optional.empty(), Optional.empty()));
         awa.showStatus(this::status);
         awa.log().showStatus(this::logStatus);
     }
@@ -82,6 +83,7 @@ public final class ExampleCluster {
         problems.removeIf(problem -> problem.subject().equals(name));
         if (!isOnline) {
             add(new Problem(
+                    ProblemCode.UNKNOWN,
                     Severity.CRITICAL,
                     name,
                     "offline since " + now + ": " + reason,

@@ -42,6 +42,7 @@ public final class ExampleClusters {
         advanceTo(cluster, "11-20T11:49:10")
                 .record(EventType.SERVICE, Severity.WARNING, "service shop: certificate ends soon", Map.of());
         cluster.add(new Problem(
+                ProblemCode.UNKNOWN,
                 Severity.WARNING,
                 "service shop",
                 "certificate ends soon: in 13 days",

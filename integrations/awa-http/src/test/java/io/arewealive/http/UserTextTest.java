@@ -9,6 +9,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
@@ -81,7 +82,7 @@ class UserTextTest {
         var cluster = new ExampleCluster(3).setState("db-2", NodeState.OFFLINE, text);
         ExampleClusters.withQueueDown(cluster, text).setHealth("db-3", HealthState.DOWN, text, text);
         cluster.change("db-2", Map.of("name", text, "software", text));
-        cluster.add(new Problem(Severity.CRITICAL, text + "!", text, text));
+        cluster.add(new Problem(ProblemCode.UNKNOWN, Severity.CRITICAL, text + "!", text, text));
         cluster.record(EventType.SERVICE, Severity.WARNING, text, Map.of());
         cluster.set(
                 Section.SERVICES,

@@ -3,6 +3,7 @@ package io.arewealive.shedlock;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Failover;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.spi.ApplicationLifecycle;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,11 +34,14 @@ final class AwaLock extends AbstractSimpleLock {
      * wait, the caller would have found the lock taken and would also have skipped the task.
      */
     static Optional<LockConfiguration> afterFirstJoin(Failover failover, LockConfiguration configuration) {
+        if (!(failover instanceof ApplicationLifecycle lifecycle)) {
+            return Optional.of(configuration);
+        }
         long startNanos = System.nanoTime();
-        failover.awaitFirstJoin();
+        lifecycle.awaitFirstJoin();
         Duration waited = Duration.ofNanos(System.nanoTime() - startNanos).truncatedTo(ChronoUnit.MILLIS);
         Duration atLeast = configuration.getLockAtLeastFor();
-        if (!waited.isZero() && failover.wasLockedWithin(LockNames.of(configuration.getName()), waited, atLeast)) {
+        if (!waited.isZero() && lifecycle.wasLockedWithin(LockNames.of(configuration.getName()), waited, atLeast)) {
             return Optional.empty();
         }
         Duration atMost = configuration.getLockAtMostFor();

@@ -1,6 +1,7 @@
 package io.arewealive.shedlock;
 
 import io.arewealive.failover.Failover;
+import io.arewealive.spi.ApplicationLifecycle;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -18,7 +19,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * as if another instance were running it. The cluster cannot decide if it has no quorum. It also cannot decide on a
  * lock of more than 24 h while any node runs a version that does not support such locks.
  *
- * <p>At startup, both providers {@linkplain Failover#awaitFirstJoin wait for the node to join its cluster}. That wait
+ * <p>At startup, both providers {@linkplain ApplicationLifecycle#awaitFirstJoin wait for the node to join its cluster}. That wait
  * does not count toward {@code lockAtMostFor} or {@code lockAtLeastFor}. If another instance has held the lock during
  * the wait, the result is empty.
  *

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
+import io.arewealive.spi.ApplicationLifecycle;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.testkit.Ports;
 import java.time.Duration;
@@ -113,7 +114,8 @@ class StartupLockIT {
     void shutdownEndsTheWait() throws Exception {
         var call = lockInBackground(new AwaLockProvider(starting.failover()), "report");
 
-        CompletableFuture.runAsync(starting.failover()::callerShutsDown, task -> new Thread(task).start())
+        CompletableFuture.runAsync(
+                        ((ApplicationLifecycle) starting.failover())::callerShutsDown, task -> new Thread(task).start())
                 .join();
 
         assertEquals(Optional.empty(), call.get(20, TimeUnit.SECONDS));

@@ -1,6 +1,7 @@
 package io.arewealive.spring;
 
 import io.arewealive.failover.Failover;
+import io.arewealive.spi.ApplicationLifecycle;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,12 +44,14 @@ final class ShutdownWait implements SmartLifecycle {
      * call {@link #stop()} again, so this method itself waits for the tasks.
      */
     void finish(Failover failover, Duration stopTimeout, Duration phase) {
-        failover.callerShutsDown();
-        var threads = new SimpleAsyncTaskExecutor("awa-finish-");
-        threads.setDaemon(true);
-        expect(CompletableFuture.runAsync(() -> failover.finishJobs(stopTimeout, phase), threads));
-        expect(stopping.thenCompose(any -> leaderCallsEnded)
-                .thenRunAsync(() -> failover.finishLeaderTasks(phase), threads));
+        if (failover instanceof ApplicationLifecycle lifecycle) {
+            lifecycle.callerShutsDown();
+            var threads = new SimpleAsyncTaskExecutor("awa-finish-");
+            threads.setDaemon(true);
+            expect(CompletableFuture.runAsync(() -> lifecycle.finishJobs(stopTimeout, phase), threads));
+            expect(stopping.thenCompose(any -> leaderCallsEnded)
+                    .thenRunAsync(() -> lifecycle.finishLeaderTasks(phase), threads));
+        }
         if (!running) {
             tasksEnded
                     .copy()

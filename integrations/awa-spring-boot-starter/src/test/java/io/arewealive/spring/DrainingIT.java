@@ -7,6 +7,7 @@ import io.arewealive.Awa;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
+import io.arewealive.spi.ApplicationLifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -255,7 +256,8 @@ class DrainingIT {
                 new CountDownLatch(1).await();
             });
             assertTrue(running.await(1, TimeUnit.MINUTES));
-            var finishing = new Thread(() -> node.failover().finishJobs(Duration.ofHours(1)));
+            var finishing = new Thread(
+                    () -> ((ApplicationLifecycle) node.failover()).finishJobs(Duration.ofHours(1), Duration.ZERO));
             finishing.start();
             Applications.awaiting().until(() -> finishing.getState() == Thread.State.TIMED_WAITING);
 

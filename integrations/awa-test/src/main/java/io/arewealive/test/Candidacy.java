@@ -3,6 +3,7 @@ package io.arewealive.test;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
+import io.arewealive.internal.StopTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -98,6 +99,11 @@ final class Candidacy implements Leadership {
             tasks.add(runner);
             runner.setToken(token);
         });
+    }
+
+    @Override
+    public void setStopTimeout(Duration time) {
+        StopTimeouts.require(time);
     }
 
     @Override

@@ -119,6 +119,7 @@ final class Election {
                 leader.map(Leader::since),
                 candidates,
                 leader.isPresent() ? List.of(REASON) : List.of(),
-                node.hasQuorum() ? Optional.empty() : Optional.of("no quorum")));
+                node.hasQuorum() ? Optional.empty() : Optional.of("no quorum"),
+                Optional.empty()));
     }
 }

@@ -2,7 +2,6 @@ package io.arewealive.test;
 
 import io.arewealive.Awa;
 import io.arewealive.Cluster;
-import io.arewealive.ask.Questions;
 import io.arewealive.ask.Requests;
 import io.arewealive.check.Checks;
 import io.arewealive.config.Settings;
@@ -17,8 +16,7 @@ import io.arewealive.failover.Packages;
 import io.arewealive.health.HealthCheck;
 import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthReporter;
-import io.arewealive.heartbeat.Heartbeat;
-import io.arewealive.internal.FormerQuestions;
+import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
@@ -260,12 +258,6 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
-    @Deprecated
-    public Questions questions() {
-        return new FormerQuestions(requests);
-    }
-
-    @Override
     public Requests requests() {
         return requests;
     }
@@ -276,8 +268,7 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
-    @Deprecated
-    public ClusterStatus askStatus(Duration timeout) {
+    public ClusterStatus refreshStatus(Duration timeout) {
         return status();
     }
 
@@ -320,7 +311,16 @@ public final class InMemoryAwa implements Awa {
 
     @Override
     public LocalState localState() {
-        return new LocalState(node.isClosed() ? LocalState.Phase.STOPPING : LocalState.Phase.RUNNING);
+        return new LocalState(
+                node.isClosed() ? LocalState.Phase.STOPPING : LocalState.Phase.RUNNING,
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    @Override
+    public boolean awaitsFirstJoin() {
+        return false;
     }
 
     @Override
@@ -334,9 +334,13 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
-    @Deprecated
-    public Heartbeat heartbeat() {
+    public Monitoring monitoring() {
         throw unsupported("monitoring()");
+    }
+
+    @Override
+    public String renewKeys() {
+        throw unsupported("renewKeys()");
     }
 
     @Override

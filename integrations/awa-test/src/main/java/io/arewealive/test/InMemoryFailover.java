@@ -1,9 +1,7 @@
 package io.arewealive.test;
 
-import io.arewealive.failover.Attendance;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Driver;
-import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobTask;
@@ -14,7 +12,6 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
-import io.arewealive.internal.CurrentFailover;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
 import java.time.Duration;
@@ -29,7 +26,7 @@ import java.util.TreeMap;
  * Implements the leaderships, schedules and locks of an in-memory node. Callers of methods that are not part of
  * {@link Failover} must hold the node's monitor.
  */
-final class InMemoryFailover implements CurrentFailover {
+final class InMemoryFailover implements Failover {
 
     private final NodeContext node;
     private final TaskThreads threads;
@@ -113,18 +110,18 @@ final class InMemoryFailover implements CurrentFailover {
     }
 
     @Override
+    public LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
+        return Polling.until(() -> attemptLock(name, atMost), LockAttempt.Acquired.class::isInstance, timeout);
+    }
+
+    @Override
+    public long lostLeases() {
+        return 0;
+    }
+
+    @Override
     public Registration addHook(String name, String leadership, Driver driver) {
         throw InMemoryAwa.unsupported("failover().addHook()");
-    }
-
-    @Override
-    public Attendance pollRemoteHook(DriverStatus status, Duration stop, Duration wait) {
-        throw InMemoryAwa.unsupported("failover().pollRemoteHook()");
-    }
-
-    @Override
-    public void removeRemoteHook(String driver) {
-        throw InMemoryAwa.unsupported("failover().removeRemoteHook()");
     }
 
     void interruptLockedTasks() {

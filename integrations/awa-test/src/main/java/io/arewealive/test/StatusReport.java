@@ -13,6 +13,7 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +49,8 @@ record StatusReport(NodeContext node, NodeId id, Instant start, InMemoryHealth h
                 List.of(InMemoryAwa.NODE),
                 "loopback",
                 List.of(own.with(results.infos().get(0))),
-                problems(results));
+                problems(results),
+                Sections.EMPTY);
         return status.with(Section.HEALTH_CHECKS, results.rows());
     }
 

@@ -234,7 +234,7 @@ class InMemoryAwaTest {
         List<Executable> operations = List.of(
                 awa::nodes,
                 awa::packages,
-                () -> failover.removeRemoteHook("proxy"),
+                awa::renewKeys,
                 () -> store.get("awa/lock/cleanup"),
                 () -> store.list("awa"));
         for (Executable operation : operations) {

@@ -39,7 +39,7 @@ final class DriverProblems {
      * leadership because of that failure.
      */
     static Optional<Problem> of(DriverRun run) {
-        return of(run.status(), !run.onlyTells())
+        return of(run.status(), !run.isNotification())
                 .or(() -> run.startFailure()
                         .map(why -> new Problem(
                                 ProblemCode.HOOK_FAILED,

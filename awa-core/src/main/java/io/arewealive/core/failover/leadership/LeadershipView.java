@@ -90,7 +90,8 @@ public final class LeadershipView {
                 held.map(each -> each.holder().since()),
                 candidates,
                 held.map(each -> each.holder().why()).orElse(List.of()),
-                whyUnknown.map(why -> why + last(state)).or(state::problem)));
+                whyUnknown.map(why -> why + last(state)).or(state::problem),
+                Optional.empty()));
     }
 
     private static String last(LeadershipState state) {

@@ -25,7 +25,7 @@ interface LocalHook extends StoppableListener {
 
     @Override
     default boolean isWork() {
-        return !run().onlyTells();
+        return !run().isNotification();
     }
 
     @Override

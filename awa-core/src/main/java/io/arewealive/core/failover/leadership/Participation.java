@@ -6,6 +6,7 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.internal.StopTimeouts;
 import io.arewealive.part.Registration;
 import io.arewealive.spi.LeaderCalls;
 import java.time.Duration;
@@ -409,7 +410,7 @@ public final class Participation implements Leadership, LeaderCalls {
 
     @Override
     public synchronized void setStopTimeout(Duration time) {
-        Leadership.super.setStopTimeout(time);
+        StopTimeouts.require(time);
         if (!closed) {
             controller.setStopTimeout(name, time);
             setShutdownWait(time);
@@ -424,7 +425,7 @@ public final class Participation implements Leadership, LeaderCalls {
     synchronized boolean prepareEndOfTasks(Duration time) {
         boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();
         if (hasTask && shutdownWait.isEmpty()) {
-            Leadership.super.setStopTimeout(time); // only checks the range
+            StopTimeouts.require(time);
             setShutdownWait(time);
         }
         return hasTask;

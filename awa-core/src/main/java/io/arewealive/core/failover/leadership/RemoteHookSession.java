@@ -1,10 +1,10 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
-import io.arewealive.failover.Attendance;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
 import io.arewealive.failover.Takeover;
+import io.arewealive.spi.Attendance;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

@@ -69,7 +69,7 @@ public final class NodeLocks {
                 context, waits, startup, releases, turns, this::newRequestId, name, HeldLock.requireTime(atMost));
     }
 
-    /** Implements {@link io.arewealive.failover.Failover#wasLockedWithin}. */
+    /** Implements {@link io.arewealive.spi.ApplicationLifecycle#wasLockedWithin}. */
     public boolean wasHeldWithin(String name, Duration period, Duration atLeast) {
         Instant start = context.clusterTime().minus(period);
         return new LockHistory(name, context.records().recentChanges(LockRecords.LOCKS.key(name)))

@@ -2,7 +2,6 @@ package io.arewealive.core.node.api;
 
 import io.arewealive.Awa;
 import io.arewealive.StartException;
-import io.arewealive.ask.Questions;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.lock.StoredLock;
@@ -21,9 +20,7 @@ import io.arewealive.failover.LockStatus;
 import io.arewealive.health.HealthCheck;
 import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthReporter;
-import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
-import io.arewealive.internal.FormerQuestions;
 import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.spi.ProblemSources;
@@ -129,12 +126,6 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, T
     }
 
     @Override
-    @Deprecated
-    public Questions questions() {
-        return new FormerQuestions(requests);
-    }
-
-    @Override
     public Requests requests() {
         return requests;
     }
@@ -151,12 +142,6 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, T
 
     @Override
     public Monitoring monitoring() {
-        return monitoring;
-    }
-
-    @Override
-    @Deprecated
-    public Heartbeat heartbeat() {
         return monitoring;
     }
 

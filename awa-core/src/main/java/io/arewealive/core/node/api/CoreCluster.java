@@ -58,8 +58,7 @@ public class CoreCluster implements Cluster, OperatorAccess {
     }
 
     @Override
-    @Deprecated
-    public final ClusterStatus askStatus(Duration timeout) {
+    public final ClusterStatus refreshStatus(Duration timeout) {
         if (timeout.compareTo(CommandSubmitter.MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_STATUS_TIMEOUT) > 0) {
             throw new IllegalArgumentException("timeout " + timeout.toMillis() + "ms must lie between 1ms and 1m");
         }

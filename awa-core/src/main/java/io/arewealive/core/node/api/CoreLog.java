@@ -45,14 +45,12 @@ public final class CoreLog implements Log {
     }
 
     @Override
-    @Deprecated
-    public Outcome add(CommandId commandId, NodeId node, Duration timeout) {
+    public Outcome addVoter(CommandId commandId, NodeId node, Duration timeout) {
         return changeVoter(commandId, node, true, timeout);
     }
 
     @Override
-    @Deprecated
-    public Outcome remove(CommandId commandId, NodeId node, Duration timeout) {
+    public Outcome removeVoter(CommandId commandId, NodeId node, Duration timeout) {
         return changeVoter(commandId, node, false, timeout);
     }
 

@@ -13,7 +13,6 @@ import io.arewealive.core.fleet.operation.TargetSelection;
 import io.arewealive.core.fleet.probe.ProbeTypes;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Wording;
-import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.InstanceProvider;
 import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.heartbeat.Probe;
@@ -26,9 +25,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Implements the monitoring of the public API. */
-@SuppressWarnings("deprecation") // also serves callers of the deprecated names
 public record CoreMonitoring(Registries registries, OperationContext operations, Wording wording)
-        implements Monitoring, Heartbeat {
+        implements Monitoring {
 
     /** The registries for the services, change handlers and probe types that the application adds to this node. */
     public record Registries(ServiceMonitor services, Workers workers, ProbeTypes probeTypes) {}
@@ -149,28 +147,5 @@ public record CoreMonitoring(Registries registries, OperationContext operations,
         } catch (RejectedException e) {
             throw new IllegalStateException(e.describe(wording), e);
         }
-    }
-
-    @Override
-    public Monitoring asMonitoring() {
-        return this;
-    }
-
-    @Override
-    @Deprecated
-    public Registration addKind(ProbeProvider provider) {
-        return addProbeType(provider);
-    }
-
-    @Override
-    @Deprecated
-    public Registration addInstances(String name, InstanceProvider provider, Duration interval) {
-        return addMachines(name, provider, interval);
-    }
-
-    @Override
-    @Deprecated
-    public Registration addWorker(String name, Worker worker) {
-        return addChangeHandler(name, worker);
     }
 }

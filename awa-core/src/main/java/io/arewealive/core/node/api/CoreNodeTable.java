@@ -108,8 +108,7 @@ final class CoreNodeTable implements NodeTable {
     }
 
     @Override
-    @Deprecated
-    public Outcome fateOf(CommandId commandId) {
+    public Outcome outcomeOf(CommandId commandId) {
         return commands.calls()
                 .ask(
                         Outcome.class,

@@ -127,7 +127,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     private static LeadershipOptions options(int priority) {
-        return new LeadershipOptions(priority, false);
+        return new LeadershipOptions(priority, false, Optional.empty());
     }
 
     private boolean isInMaintenance(String name) {

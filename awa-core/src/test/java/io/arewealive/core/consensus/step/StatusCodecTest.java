@@ -16,6 +16,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -153,6 +154,7 @@ class StatusCodecTest {
                 "loopback",
                 List.of(online, unknown),
                 List.of(new Problem(
-                        ProblemCode.NODE_NEVER_HEARD, Severity.WARNING, "db-2", "never heard — ü", "start it")));
+                        ProblemCode.NODE_NEVER_HEARD, Severity.WARNING, "db-2", "never heard — ü", "start it")),
+                Sections.EMPTY);
     }
 }

@@ -21,7 +21,12 @@ class JobThreadReuseTest {
     /** Stands for a transaction that is bound to its thread. */
     private static final ThreadLocal<String> TRANSACTION = new ThreadLocal<>();
 
-    private record Run(Instant due, long token) implements JobRun {}
+    private record Run(Instant due, long token) implements JobRun {
+        @Override
+        public int attempt() {
+            return 1;
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

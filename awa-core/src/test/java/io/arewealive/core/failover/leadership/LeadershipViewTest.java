@@ -21,6 +21,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +78,7 @@ class LeadershipViewTest {
                         Optional.of(NOON),
                         List.of("db-1", "db-2"),
                         List.of("db-2 is not online"),
+                        Optional.empty(),
                         Optional.empty())),
                 shown);
         assertEquals(List.of(), problems(true, NodeState.OFFLINE, NodeState.OFFLINE));
@@ -259,7 +261,8 @@ class LeadershipViewTest {
                 List.of(),
                 "loopback",
                 nodes,
-                List.of());
+                List.of(),
+                Sections.EMPTY);
     }
 
     private void addCandidate(String node) {

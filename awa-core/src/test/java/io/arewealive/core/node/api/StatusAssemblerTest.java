@@ -63,7 +63,7 @@ public class StatusAssemblerTest {
 
     @Test
     void addsProblemsOfInterfacesAndThreadsBySeverity() {
-        var port = new Problem(Severity.INFO, "snmp", "listens elsewhere", "ask it there");
+        var port = new Problem(ProblemCode.UNKNOWN, Severity.INFO, "snmp", "listens elsewhere", "ask it there");
         statusAssembler.setProblems("snmp", List.of(port));
         threads.failed("awa-jmx-db-1", new AssertionError("planted"));
 

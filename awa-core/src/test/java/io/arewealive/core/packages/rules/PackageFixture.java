@@ -18,6 +18,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Sections;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -90,7 +91,8 @@ public final class PackageFixture {
                 List.of(),
                 "loopback",
                 new ArrayList<>(nodes.values()),
-                List.of());
+                List.of(),
+                Sections.EMPTY);
         Map<String, DesiredPackage> desiredPackages = new TreeMap<>();
         desiredStates.forEach((name, desired) -> desiredPackages.put(name, new DesiredPackage(desired, 1)));
         var store = new KvState();

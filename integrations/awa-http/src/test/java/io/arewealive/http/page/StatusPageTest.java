@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StatusPageTest {
 
-    private static final LocalState RUNNING = new LocalState(Phase.RUNNING);
+    private static final LocalState RUNNING =
+            new LocalState(Phase.RUNNING, Duration.ZERO, Optional.empty(), Optional.empty());
 
     @ParameterizedTest
     @CsvSource(
@@ -62,7 +63,8 @@ class StatusPageTest {
                 Severity.WARNING,
                 "job report failed",
                 Map.of("job", "report", "alert", "7", "alert_subject", "schedule report"));
-        cluster.advance(Duration.ofSeconds(90)).add(new Problem(Severity.WARNING, "schedule report", "failed", ""));
+        cluster.advance(Duration.ofSeconds(90))
+                .add(new Problem(ProblemCode.UNKNOWN, Severity.WARNING, "schedule report", "failed", ""));
 
         assertContains(
                 visibleText(cluster),
@@ -73,7 +75,7 @@ class StatusPageTest {
     void headerCountsEverythingThatTheListOfProblemsContains() {
         var cluster = new ExampleCluster(3);
         for (Severity severity : List.of(Severity.CRITICAL, Severity.WARNING, Severity.INFO, Severity.INFO)) {
-            cluster.add(new Problem(severity, "service shop", "slow", ""));
+            cluster.add(new Problem(ProblemCode.UNKNOWN, severity, "service shop", "slow", ""));
         }
 
         assertContains(visibleText(cluster), "2 problems and 2 notices");
@@ -82,7 +84,7 @@ class StatusPageTest {
     @Test
     void namesWorstProblemInTitle() {
         var cluster = new ExampleCluster(3);
-        cluster.add(new Problem(Severity.WARNING, "service shop", "degraded: 2 of 3 workers", ""));
+        cluster.add(new Problem(ProblemCode.UNKNOWN, Severity.WARNING, "service shop", "degraded: 2 of 3 workers", ""));
         assertEquals("▲ orders: service shop: degraded", title(cluster, RUNNING));
 
         cluster.setState("db-2", NodeState.OFFLINE, "unreachable").setQuorum(false);
@@ -247,7 +249,7 @@ class StatusPageTest {
         var cluster = new ExampleCluster(3);
         String typed = "cannot write backup-" + cluster.now() + ".tar at " + cluster.now();
         cluster.setState("db-3", NodeState.OFFLINE, "process ended");
-        cluster.add(new Problem(Severity.WARNING, "service shop", "down: " + typed, ""));
+        cluster.add(new Problem(ProblemCode.UNKNOWN, Severity.WARNING, "service shop", "down: " + typed, ""));
         cluster.record(
                 EventType.SERVICE,
                 Severity.WARNING,

@@ -12,6 +12,7 @@ import io.arewealive.http.testkit.Browser;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
@@ -105,7 +106,7 @@ class BrowserIT {
         assertEquals("? orders: out of date", browser.run("return document.title"));
         assertEquals("grayscale(1)", browser.run("return getComputedStyle(document.querySelector('main')).filter"));
 
-        cluster.set(new LocalState(LocalState.Phase.RUNNING));
+        cluster.set(new LocalState(LocalState.Phase.RUNNING, Duration.ZERO, Optional.empty(), Optional.empty()));
         handler = working;
         released.complete(Response.text(503, ""));
         browser.awaitText("#stale", String::isEmpty);
@@ -118,7 +119,7 @@ class BrowserIT {
         String typed = "<img src=x onerror=alert(1)>" + "w".repeat(200);
         ExampleCluster cluster = ExampleClusters.withOutage(3);
         browser.resize(width, 800);
-        open(cluster).add(new Problem(Severity.WARNING, "service x", typed, typed));
+        open(cluster).add(new Problem(ProblemCode.UNKNOWN, Severity.WARNING, "service x", typed, typed));
 
         browser.awaitText("#problems", text -> text.contains(typed));
 

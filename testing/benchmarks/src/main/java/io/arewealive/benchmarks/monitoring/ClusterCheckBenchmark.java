@@ -80,9 +80,8 @@ public final class ClusterCheckBenchmark {
         }
     }
 
-    @SuppressWarnings("deprecation") // a baseline may have only the former names
     private static boolean seesAll(Awa node, int size) {
-        return node.questions().online().size() == size;
+        return node.requests().online().size() == size;
     }
 
     private Awa node(int number, int size, int port, Optional<Integer> join) throws IOException {
@@ -102,15 +101,14 @@ public final class ClusterCheckBenchmark {
                 .start();
     }
 
-    @SuppressWarnings("deprecation") // a baseline may have only the former names
     private static double check(Awa node, int size) throws InterruptedException {
         long begin = System.nanoTime();
         CheckRun run = node.checks().begin(CHECK, CheckTerms.ALL);
-        while (!run.isOver()) {
+        while (!run.isComplete()) {
             run = node.checks().follow(run.id(), run.results().size(), Duration.ofSeconds(10));
         }
         long end = System.nanoTime();
-        if (run.results().stream().filter(result -> result.isWell()).count() != size) {
+        if (run.results().stream().filter(result -> result.isHealthy()).count() != size) {
             throw new IllegalStateException("not all checks passed: " + run);
         }
         return Wait.millis(begin, end);

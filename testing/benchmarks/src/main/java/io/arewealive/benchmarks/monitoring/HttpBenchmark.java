@@ -73,12 +73,11 @@ public final class HttpBenchmark {
                 .addResult("suspicions during requests to /ready", "events", profile, List.of((double) suspicions));
     }
 
-    @SuppressWarnings("deprecation") // a baseline may have only the former names
     private static List<Double> roundTrips(RemoteAwa observer, String target) throws InterruptedException {
         List<Double> millis = new ArrayList<>();
         long end = System.nanoTime() + PHASE.toNanos();
         while (System.nanoTime() - end < 0) {
-            observer.askStatus(Duration.ofSeconds(1)).nodes().stream()
+            observer.refreshStatus(Duration.ofSeconds(1)).nodes().stream()
                     .filter(node -> node.name().equals(target))
                     .forEach(node -> node.latencyMillis().ifPresent(millis::add));
             Thread.sleep(100);

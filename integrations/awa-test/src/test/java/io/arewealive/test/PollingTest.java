@@ -1,4 +1,4 @@
-package io.arewealive.failover;
+package io.arewealive.test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

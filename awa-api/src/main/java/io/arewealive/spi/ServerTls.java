@@ -1,4 +1,4 @@
-package io.arewealive.face;
+package io.arewealive.spi;
 
 import java.io.IOException;
 import java.net.Socket;

@@ -1,5 +1,6 @@
-package io.arewealive.failover;
+package io.arewealive.spi;
 
+import io.arewealive.failover.Takeover;
 import io.arewealive.show.Column;
 import io.arewealive.show.Columns;
 import java.time.Duration;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The response of a node to a driver in another process; see {@link Failover#pollRemoteHook}.
+ * The response of a node to a driver in another process; see {@link RemoteHooks#pollRemoteHook}.
  *
  * @param node the name of the node
  * @param takeover the leadership that the node holds; empty if it is not the leader

@@ -1,11 +1,11 @@
-package io.arewealive.failover;
+package io.arewealive.test;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Implements the waiting methods of this package for implementations that do not override them. */
+/** Waits in real time for an attempt to succeed. */
 final class Polling {
 
     private static final long INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
