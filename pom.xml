@@ -719,66 +719,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Used by .ci/compare-api, which creates both archives. -->
-      <id>api</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.27.0</version>
-            <configuration>
-              <oldVersion>
-                <file>
-                  <path>${project.build.directory}/api/baseline.jar</path>
-                </file>
-              </oldVersion>
-              <newVersion>
-                <file>
-                  <path>${project.build.directory}/api/current.jar</path>
-                </file>
-              </newVersion>
-              <parameter>
-                <skipPomModules>false</skipPomModules>
-                <onlyModified>true</onlyModified>
-                <excludes>
-                  <!-- Not API; docs/embedding.md lists what is. -->
-                  <exclude>io.arewealive.internal</exclude>
-                  <exclude>io.arewealive.http.metrics</exclude>
-                  <exclude>io.arewealive.http.page</exclude>
-                  <exclude>io.arewealive.http.server</exclude>
-                  <exclude>io.arewealive.snmp.agent</exclude>
-                  <exclude>io.arewealive.snmp.mib</exclude>
-                  <exclude>io.arewealive.snmp.trap</exclude>
-                  <exclude>io.arewealive.snmp.tree</exclude>
-                  <!-- Breaking changes; CHANGELOG.md has their upgrade step. -->
-                  <exclude>io.arewealive.status.NodeStatus</exclude>
-                  <exclude>io.arewealive.Awa#healthCheck(java.lang.String,io.arewealive.health.HealthOptions,io.arewealive.health.HealthCheck)</exclude>
-                  <exclude>io.arewealive.Awa#healthReporter(java.lang.String,io.arewealive.health.HealthOptions)</exclude>
-                  <exclude>io.arewealive.Awa#setTag(java.lang.String,java.lang.String)</exclude>
-                  <exclude>io.arewealive.Awa#removeTag(java.lang.String)</exclude>
-                  <exclude>io.arewealive.Awa#addPeerListener(io.arewealive.status.PeerListener)</exclude>
-                </excludes>
-                <!-- Supertypes from libraries. -->
-                <ignoreMissingClasses>true</ignoreMissingClasses>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                <overrideCompatibilityChangeParameters>
-                  <!-- Existing implementations already override such a method. -->
-                  <overrideCompatibilityChangeParameter>
-                    <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
-                    <binaryCompatible>true</binaryCompatible>
-                    <sourceCompatible>true</sourceCompatible>
-                    <semanticVersionLevel>MINOR</semanticVersionLevel>
-                  </overrideCompatibilityChangeParameter>
-                </overrideCompatibilityChangeParameters>
-              </parameter>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Adds sources, Javadoc and an SBOM for each library, and signs all files; see docs/development/releases.md. -->
       <id>release</id>
       <properties>

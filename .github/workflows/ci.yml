@@ -29,7 +29,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # .ci/compare-api needs the commit of the previous release
+          fetch-depth: 0 # .ci/check-api needs the commit of the previous release
           persist-credentials: false
       - uses: actions/setup-java@v4
         with:

@@ -31,6 +31,7 @@ jobs:
             packages: mariadb-server
           - part: servers
           - part: upgrades
+          - part: examples
           - part: faults
           - part: network
             packages: iputils-arping iputils-ping keepalived

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Compares the recorded lists with the current commands, options, exit codes, settings, OIDs, Java API, and constants that are stored or sent. */
+/** Compares the recorded lists with the current commands, options, exit codes, settings, OIDs, and constants that are stored or sent. */
 class RecordedInterfaceTest {
 
     private static final Pattern OBJECT = Pattern.compile(
@@ -35,9 +35,6 @@ class RecordedInterfaceTest {
             Pattern.DOTALL);
 
     private static final Pattern METRIC = Pattern.compile("\\bawa_[a-z_]+");
-
-    /** Modifiers that do not affect callers. */
-    private static final String COMPATIBLE = "\\b(abstract|default|final|synchronized) ";
 
     @TempDir
     Path home;
@@ -100,25 +97,6 @@ class RecordedInterfaceTest {
         RecordedInterface.check("mib", objects);
     }
 
-    @Test
-    void keepsPublicJavaApi() throws Exception {
-        var members = new TreeSet<String>();
-        for (Class<?> type : ModuleClasses.of(Awa.class, Server.class)) {
-            if (isPublic(type) && !type.getPackageName().equals("io.arewealive.internal")) {
-                members.add(type.getName());
-                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-                        .forEach(parent -> members.add(type.getName() + " is a " + parent.getName()));
-                Stream.of(type.getDeclaredMethods(), type.getDeclaredConstructors(), type.getDeclaredFields())
-                        .flatMap(Arrays::stream)
-                        .filter(member -> !((Member) member).isSynthetic())
-                        .filter(member ->
-                                (((Member) member).getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
-                        .forEach(member -> members.add(member.toString().replaceAll(COMPATIBLE, "")));
-            }
-        }
-        assertTrue(members.size() > 1_000, () -> "found " + members.size());
-        RecordedInterface.check("java", members);
-    }
 
     /** JSON fields and the rows of MBean tables are derived from these columns, including the rows that a test server does not have. */
     @Test
@@ -144,10 +122,6 @@ class RecordedInterfaceTest {
         RecordedInterface.check("metrics", names);
     }
 
-    private static boolean isPublic(Class<?> type) {
-        return Modifier.isPublic(type.getModifiers())
-                && (type.getDeclaringClass() == null || isPublic(type.getDeclaringClass()));
-    }
 
     /**
      * Constants appear in messages, settings, logs and stored data, by name or by position. A class may be renamed, but some class must

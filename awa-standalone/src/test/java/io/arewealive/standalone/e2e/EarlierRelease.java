@@ -22,7 +22,7 @@ record EarlierRelease(Path launcher) {
 
     /**
      * Builds the previous release, or reuses its build in {@code target/releases} or in the directory {@code -Dtest.releases}. Skips the
-     * test in a checkout without history. On a CI server, .ci/compare-api fails in that case.
+     * test in a checkout without history. On a CI server, .ci/check-api fails in that case.
      */
     static EarlierRelease previous() throws Exception {
         LaunchedServer.Result found = Launcher.run(Path.of("."), List.of("sh", "-c", "git cat-file -e " + PREVIOUS));
