@@ -3,7 +3,6 @@ package io.arewealive.core.alerts;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertBacklog;
 import io.arewealive.core.alerts.rules.AlertLog;
-import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.alerts.rules.Backlog;
 import io.arewealive.core.alerts.rules.CatchUpDelay;
 import io.arewealive.core.alerts.rules.DirectAlerts;
@@ -151,8 +150,7 @@ final class Deliveries {
         AlertLog log = AlertRecords.log(records);
         ClusterStatus status = snapshot.status();
         return receiver.events()
-                .<Backlog>map(filter -> new EventBacklog(
-                        snapshot.clusterEvents(), status.epoch(), log, filter, AlertWriter.isLeaderEarlier(status)))
+                .<Backlog>map(filter -> new EventBacklog(snapshot.clusterEvents(), status.epoch(), log, filter))
                 .orElseGet(() -> new AlertBacklog(log, status.epoch(), receiver.minimum()));
     }
 

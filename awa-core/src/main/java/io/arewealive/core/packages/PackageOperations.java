@@ -1,6 +1,5 @@
 package io.arewealive.core.packages;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
@@ -244,7 +243,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                     && view.presence(row.id())
                             .filter(each -> each.host().facts().canKeep())
                             .isEmpty();
-            if (isUnable || row.protocol().orElse(Protocol.VERSION) < Protocol.LEASE_CHANGES) {
+            if (isUnable) {
                 throw notKeepable(
                         name, row.name() + " has not reported support for this feature; upgrade all servers first");
             }

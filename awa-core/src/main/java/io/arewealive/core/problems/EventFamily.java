@@ -11,7 +11,7 @@ import io.arewealive.status.Severity;
  */
 public enum EventFamily {
     NODE,
-    /** A job. Only nodes with an earlier version publish alarm events for jobs. */
+    /** A job. Alarm events for jobs are no longer published, but stored events may include them. */
     JOB,
     PACKAGE,
     /** A service, a machine or a check. */

@@ -89,9 +89,6 @@ final class SimHost {
 
     int kills;
 
-    /** The version of the protocol that its node reports. */
-    long protocol = Protocol.VERSION;
-
     HostFacts facts = HostFacts.UNKNOWN;
     boolean hasControl = true;
     boolean isInMaintenance;
@@ -239,7 +236,7 @@ final class SimHost {
                                 "status",
                                 (isOnline ? NodeState.ONLINE : NodeState.OFFLINE).word(),
                                 "protocol",
-                                protocol)));
+                                (long) Protocol.VERSION)));
     }
 
     void startServer() {

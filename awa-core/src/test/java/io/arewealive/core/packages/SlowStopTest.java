@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.packages.records.Presence;
 import io.arewealive.core.packages.records.PresenceRecords;
 import io.arewealive.failover.PackageChange;
-import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.util.List;
@@ -143,18 +141,6 @@ class SlowStopTest {
         cluster.run(130);
 
         assertEquals(List.of("n2 fences n1"), cluster.checks.fences);
-    }
-
-    @Test
-    @Tag("slow")
-    void a_node_of_an_earlier_version_leaves_the_time_limit_as_it_is() {
-        start(SimCluster.Fence.NONE, 250);
-        cluster.hosts.get(2).protocol = Protocol.PLANNED_OPERATIONS - 1;
-
-        move();
-        cluster.run(110);
-
-        assertEquals(PackageState.BLOCKED, cluster.shown().state());
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.alerts.AlertRecords;
 import io.arewealive.core.alerts.rules.Notice;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.event.EventType;
@@ -242,17 +241,6 @@ class AlertLifeTest {
         assertQuietFor(30);
         cluster.n2.alerts().evaluateBeforeLeaving();
         assertQuietFor(5);
-    }
-
-    @Test
-    void firstUpgradedNodeWritesForALeaderOfAnEarlierVersion() {
-        cluster.n1.kill();
-        cluster.n1.become(NodeState.ONLINE);
-        cluster.n1.set(Map.of("protocol", Protocol.ALERT_EVENTS - 1L));
-        cluster.n2.set(Map.of("protocol", (long) Protocol.ALERT_EVENTS));
-        cluster.n2.problems.add(warning(ProblemCode.JOB_FAILED, "second"));
-        cluster.n3.problems.add(warning(ProblemCode.JOB_FAILED, "third"));
-        assertNext(1, 20, "warning job-failed second");
     }
 
     @ParameterizedTest

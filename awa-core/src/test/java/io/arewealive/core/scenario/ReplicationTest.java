@@ -15,7 +15,6 @@ import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.status.Section;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,15 +112,10 @@ class ReplicationStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"not configured", "unreadable", "earlier version"})
+    @ValueSource(strings = {"not configured", "unreadable"})
     void unknownStateFailsASwitchUnlessTheCheckIsSkipped(String situation) {
-        switch (situation) {
-            case "unreadable" -> b.state = UP.with(ReplicationState.UNKNOWN);
-            case "earlier version" -> {
-                b.state = REPLICATING;
-                cluster.n2.set(Map.of("protocol", 19L));
-            }
-            default -> {}
+        if (situation.equals("unreadable")) {
+            b.state = UP.with(ReplicationState.UNKNOWN);
         }
         a.on(cluster.n1);
         b.on(cluster.n2);

@@ -26,8 +26,7 @@ class AlertSimulationTest {
             "summary after a gap", 20,
             "duplicate", 20,
             "events compared", 200,
-            "alert that another event has announced", 100,
-            "alerts with a leader of an earlier version", 20);
+            "alert that another event has announced", 100);
 
     private final Long replayed = Long.getLong("test.alerts.seed");
     private final Trace.Detail detail = replayed == null ? Trace.Detail.NONE : Trace.Detail.EVENTS;

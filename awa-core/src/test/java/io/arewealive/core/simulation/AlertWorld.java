@@ -73,10 +73,6 @@ final class AlertWorld {
         return isOnAllNodes || host.number() % 2 == 1;
     }
 
-    boolean tracksAlerts(SimHost host) {
-        return host.protocol >= Protocol.ALERT_EVENTS;
-    }
-
     /** Runs the faults of the plan, while problems come and go and the receiver fails. */
     void runFaults() {
         simulation.run(
@@ -265,10 +261,9 @@ final class AlertWorld {
                 .findFirst();
     }
 
-    /** With a leader of an earlier version, that is another node. */
     private Optional<SimHost> writer() {
         return leader().flatMap(any -> simulation.running().stream()
-                .filter(host -> tracksAlerts(host) && host.published.isPresent())
+                .filter(host -> host.published.isPresent())
                 .filter(host -> AlertWriter.isViewer(host.snapshot().status()))
                 .findFirst());
     }
@@ -310,7 +305,6 @@ final class AlertWorld {
                     .or(() -> traps.compare(events, isComplete));
             if (difference.isEmpty()) {
                 traps.checkPublished(events, log.open());
-                simulation.trace.reached("alerts with a leader of an earlier version", !leader().equals(writer()));
             }
         } while (difference.isPresent() && simulation.cluster.nanos() < endNanos);
         assertEquals("", difference.orElse(""));
@@ -319,14 +313,13 @@ final class AlertWorld {
     }
 
     private boolean isTracked() {
-        return simulation.plan.protocol() >= Protocol.WRITES_OF_MANY
-                && writer().filter(host -> !has(host, ProblemCode.ALERTS_NOT_RECORDED))
+        return writer().filter(host -> !has(host, ProblemCode.ALERTS_NOT_RECORDED))
                         .isPresent()
                 && simulation.running().stream().anyMatch(this::canDeliver);
     }
 
     private boolean canDeliver(SimHost host) {
-        return tracksAlerts(host) && hasReceiver(host) && !cannotSend.contains(host);
+        return hasReceiver(host) && !cannotSend.contains(host);
     }
 
     private boolean has(SimHost host, ProblemCode code) {
@@ -335,7 +328,6 @@ final class AlertWorld {
 
     private Stream<Problem> problems() {
         return simulation.running().stream()
-                .filter(this::tracksAlerts)
                 .flatMap(host -> of(host).status().problems().stream()
                         .filter(each -> AlertPolicy.of(each.code()).isOfNode() || writer().equals(Optional.of(host))))
                 .filter(each -> each.severity() != Severity.INFO);
@@ -353,7 +345,7 @@ final class AlertWorld {
                 .map(each -> "a problem without an alert: " + each)
                 .findFirst();
         boolean isAnyAway = leader().orElseThrow().snapshot().status().nodes().size()
-                > simulation.running().stream().filter(this::tracksAlerts).count();
+                > simulation.running().size();
         Set<AlertKey> present = keys(problems());
         return missing.or(() -> log.openReports().stream()
                 .filter(each ->

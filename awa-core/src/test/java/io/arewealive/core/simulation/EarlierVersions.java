@@ -5,7 +5,6 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.QuorumNeed;
-import io.arewealive.core.consensus.step.WriteProgress;
 import java.util.Optional;
 
 /** Makes the messages of a simulated node look like those of an earlier version of AWA. */
@@ -25,10 +24,8 @@ final class EarlierVersions {
             return new Message.PingReply(reply.number(), inProtocol(reply.facts(), protocol), reply.starts());
         }
         if (message instanceof MonitoringMessage.Report report) {
-            NodeFacts facts = inProtocol(report.facts(), protocol);
-            return protocol < Protocol.NEIGHBOURS
-                    ? new Message.Heartbeat(facts)
-                    : new MonitoringMessage.Report(report.observations(), report.factsSeen(), facts);
+            return new MonitoringMessage.Report(
+                    report.observations(), report.factsSeen(), inProtocol(report.facts(), protocol));
         }
         return message instanceof Message.Heartbeat heartbeat
                 ? new Message.Heartbeat(inProtocol(heartbeat.facts(), protocol))
@@ -53,8 +50,8 @@ final class EarlierVersions {
                 facts.maxStoreBytes(),
                 facts.tieBreaker(),
                 facts.platform(),
-                protocol < Protocol.WRITE_STALLS ? WriteProgress.NORMAL : facts.writeProgress(),
-                protocol >= Protocol.WRITE_STALLS && facts.isRegistered(),
+                facts.writeProgress(),
+                facts.isRegistered(),
                 QuorumNeed.OWN_WORK,
                 protocol < Protocol.DESCRIPTIONS ? 0 : facts.descriptionChanges());
     }

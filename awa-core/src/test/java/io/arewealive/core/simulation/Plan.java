@@ -56,8 +56,8 @@ record Plan(
         List<Faults.Kind> faults = some(random, Faults.Kind.values());
         List<Work> work =
                 random.nextInt(5) == 0 ? new ArrayList<>(List.of(Work.LEADERSHIPS)) : some(random, Work.values());
-        int oldest = size <= 3 && sizes.equals(SizeLimits.STANDARD) ? Protocol.WRITES_OF_MANY : Protocol.NO_VIEW;
-        int protocol = random.nextInt(4) == 0 ? random.nextInt(oldest, Protocol.VERSION) : Protocol.VERSION;
+        int protocol =
+                random.nextInt(4) == 0 ? random.nextInt(Protocol.OLDEST_SUPPORTED, Protocol.VERSION) : Protocol.VERSION;
         QuorumSetting quorum = hasDatabase
                 ? any(
                         random,
@@ -68,9 +68,7 @@ record Plan(
                         QuorumSetting.MIXED,
                         QuorumSetting.DATABASE)
                 : QuorumSetting.INSTANCES;
-        boolean keepsRecords = protocol >= Protocol.DATABASE_QUORUM
-                && !faults.contains(Faults.Kind.DATABASE_RESTORE)
-                && quorum != QuorumSetting.INSTANCES;
+        boolean keepsRecords = !faults.contains(Faults.Kind.DATABASE_RESTORE) && quorum != QuorumSetting.INSTANCES;
         // Both are exceptions in docs/guarantees.md: a new cluster knows no earlier run, and clocks can end a lock.
         work.removeIf(each -> each == Work.PACKAGES && hasDatabase && !keepsRecords);
         work.removeIf(each -> each == Work.LOCKS && faults.contains(Faults.Kind.CLOCK_JUMP));
@@ -114,7 +112,7 @@ record Plan(
 
     /** Returns whether all processes want the database in the quorum. */
     boolean reliesOnDatabase() {
-        return quorum != QuorumSetting.INSTANCES && protocol >= Protocol.DATABASE_QUORUM;
+        return quorum != QuorumSetting.INSTANCES;
     }
 
     @SafeVarargs

@@ -58,9 +58,8 @@ final class SimAlerts implements AlertReceiver {
         }
     }
 
-    /** A node of an earlier version has no controller. */
     private void ifRunning(Runnable step) {
-        if (!process.work.isClosed && world.tracksAlerts(process.host)) {
+        if (!process.work.isClosed) {
             step.run();
         }
     }

@@ -2,7 +2,6 @@ package io.arewealive.core.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
@@ -92,7 +91,7 @@ public final class SimDatabase extends SimStorage {
 
     DiscoverySetup setup(SimHost host) {
         return new DiscoverySetup(
-                host.protocol < Protocol.DATABASE_QUORUM ? QuorumSetting.INSTANCES : quorum,
+                quorum,
                 recover,
                 settings -> timeout,
                 () -> hasReceivers,

@@ -3,7 +3,6 @@ package io.arewealive.core.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftMessage;
@@ -132,10 +131,6 @@ final class SimRuntime {
                                     .inEpoch(host.epoch)));
         } else if (effect instanceof Effect.TrimLog trim) {
             host.log.orElseThrow().trim(trim.throughIndex());
-        } else if (effect instanceof Effect.Send send
-                && send.message() instanceof Message.Heartbeat
-                && host.protocol < Protocol.NEIGHBOURS) {
-            executeNow(host, new Effect.Broadcast(send.message()));
         } else if (effect instanceof Effect.Send send) {
             cluster.network.send(host, send.to(), send.message());
         } else if (effect instanceof Effect.Broadcast broadcast) {

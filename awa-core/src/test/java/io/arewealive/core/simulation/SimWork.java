@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobWrites;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
@@ -195,8 +193,7 @@ final class SimWork {
             interrupted("run");
             endRun(run.name(), MAX_STOP_NANOS);
         } else if (decision instanceof JobDecision.Write write) {
-            boolean mayShare = Protocols.allSupport(context.snapshot().get().status(), Protocol.SHARED_WRITES);
-            jobWrites.add(write, mayShare, now());
+            jobWrites.add(write, now());
         } else {
             assertInstanceOf(JobDecision.Announce.class, decision);
         }

@@ -36,7 +36,7 @@ import java.util.Optional;
 final class InMemoryJob {
     private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2));
     private static final Map<NodeId, JobSnapshot.Member> NODES =
-            Map.of(InMemoryAwa.ID, new JobSnapshot.Member(InMemoryAwa.NODE, NodeState.ONLINE, false, false));
+            Map.of(InMemoryAwa.ID, new JobSnapshot.Member(InMemoryAwa.NODE, NodeState.ONLINE, false));
 
     /**
      * How far the simulated monotonic time advances each time the schedule is evaluated while the job is not running.

@@ -1,6 +1,5 @@
 package io.arewealive.core.alerts.rules;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.event.Event;
@@ -121,11 +120,7 @@ public final class DirectAlerts {
         if (!changes.raised().isEmpty()) {
             observers.clear();
             if (changes.raised().stream().allMatch(DirectAlerts::isObservedByOthers)) {
-                boolean isStall = changes.raised().stream()
-                        .anyMatch(each -> each.problem().code() == ProblemCode.WRITES_STALLED);
-                online(status)
-                        .filter(node -> !isStall || node.protocol().orElse(Protocol.FIRST) >= Protocol.WRITE_STALLS)
-                        .forEach(node -> observers.add(node.id()));
+                online(status).forEach(node -> observers.add(node.id()));
             }
         }
         log = log.with(changes, now.time(), number -> newId(logEnd, now.time(), number))

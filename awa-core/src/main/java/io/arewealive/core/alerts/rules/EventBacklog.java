@@ -12,11 +12,8 @@ import java.util.function.Predicate;
  * also gets the open alerts again.
  *
  * @param events the latest cluster events, without gaps
- * @param isLeaderEarlier whether the Raft leader runs an earlier version that delivers all events itself, except for
- *     the generic alert events
  */
-public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter filter, boolean isLeaderEarlier)
-        implements Backlog {
+public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter filter) implements Backlog {
     private static final int MAX_BATCH = 64;
 
     /**
@@ -57,7 +54,7 @@ public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter 
     @Override
     public Optional<Delivery.Step> next(Position from, long allowance, Instant waitsSince, Instant now) {
         List<Event> due = new ArrayList<>(after(from));
-        due.removeIf(event -> !filter.accepts().test(event) || (isLeaderEarlier && !AlertEvents.isGeneral(event)));
+        due.removeIf(event -> !filter.accepts().test(event));
         Position next = end();
         if (!continues(from)) {
             AlertEvents.afterGap(log.open(), now).stream()

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.keyvalue;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -56,23 +55,6 @@ public final class KvCodec {
         } else {
             throw new AssertionError("unhandled " + write);
         }
-    }
-
-    /** Returns the first version of the {@link Protocol} that supports this write. */
-    public static int protocol(KvWrite write) {
-        if (write instanceof KvWrite.All all) {
-            int needed = Protocol.WRITES_OF_MANY;
-            for (KvWrite each : all.writes()) {
-                needed = Math.max(needed, protocol(each));
-            }
-            return needed;
-        }
-        if (write instanceof KvWrite.Grant grant && grant.timeToLive().compareTo(KvWrite.MAX_LEASE) > 0) {
-            return Protocol.LONG_LEASES;
-        }
-        return write instanceof KvWrite.RequireLease || write instanceof KvWrite.RequireRevision
-                ? Protocol.WRITES_OF_MANY
-                : Protocol.FIRST;
     }
 
     /** Returns the size of the values in this write, in bytes. */

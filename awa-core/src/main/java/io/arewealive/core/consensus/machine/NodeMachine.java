@@ -12,6 +12,7 @@ import io.arewealive.core.consensus.machine.context.Quorum;
 import io.arewealive.core.consensus.machine.context.RaftPermission;
 import io.arewealive.core.consensus.machine.formation.ClusterSearch;
 import io.arewealive.core.consensus.machine.formation.DatabaseDiscovery;
+import io.arewealive.core.consensus.machine.formation.OutdatedPeers;
 import io.arewealive.core.consensus.machine.formation.RefusedPeers;
 import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.machine.leases.LeaseExpiry;
@@ -60,6 +61,7 @@ import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.consensus.step.RoutedMessage;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
@@ -116,6 +118,7 @@ public final class NodeMachine {
     private final LogNotices logNotices;
     private final WriteStallDetector writeStalls;
     private final Epochs epochs;
+    private final OutdatedPeers outdatedPeers = new OutdatedPeers();
 
     private final List<MachinePart> parts = new ArrayList<>();
     private long reportedIndex;
@@ -499,6 +502,16 @@ public final class NodeMachine {
     }
 
     private void received(Input.Received in) {
+        Optional<String> refusal = outdatedPeers.refusal(in);
+        if (refusal.isPresent()) {
+            String sender = context.state()
+                    .table()
+                    .find(in.from())
+                    .map(Node::name)
+                    .orElseGet(() -> "node " + in.from());
+            refused(new Input.Refused(sender, refusal.get()));
+            return;
+        }
         Message message = in.message().withoutEpoch();
         boolean hasCluster = !in.clusterId().equals(NO_CLUSTER);
         boolean sameCluster = context.member().inCluster()

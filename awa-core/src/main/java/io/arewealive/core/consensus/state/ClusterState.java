@@ -374,15 +374,17 @@ public final class ClusterState {
         }
 
         /**
-         * Returns true if all nodes support this protocol version. Until they do, every node must apply commands the
-         * way the oldest version does.
+         * Returns true if the log records at least this protocol version for all nodes. Until it does, commands are
+         * applied the way the oldest version applied them, so that a stored log always replays to the same state.
+         *
+         * @see ReplayVersions
          */
         boolean isSupportedByAll(int version) {
             // A node without a recorded version counts as running Protocol.FIRST, because that version is never
             // recorded. Such a node is ignored if it has no failure decision yet. Once all recorded versions are at
             // least UNKNOWN_VERSIONS, such a node is also ignored while it is not online.
             boolean ignoresAbsent =
-                    !protocols.isEmpty() && Collections.min(protocols.values()) >= Protocol.UNKNOWN_VERSIONS;
+                    !protocols.isEmpty() && Collections.min(protocols.values()) >= ReplayVersions.UNKNOWN_VERSIONS;
             return table.view().nodes().stream()
                     .map(Node::id)
                     .filter(node -> protocols.containsKey(node)

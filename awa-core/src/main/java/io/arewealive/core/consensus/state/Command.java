@@ -46,7 +46,10 @@ public interface Command {
     /** Applies the command. Must be deterministic. */
     CommandResult apply(CommandContext context);
 
-    /** Returns the first version of the {@link Protocol} that supports this command. */
+    /**
+     * Returns the first version of the {@link Protocol} that supports this command. Only a command that is newer than
+     * {@link Protocol#OLDEST_SUPPORTED} overrides this method.
+     */
     default int protocol() {
         return Protocol.FIRST;
     }
@@ -391,11 +394,6 @@ public interface Command {
             context.keyValueState().startTokensAfter(floor);
             return CommandResult.done(context.index());
         }
-
-        @Override
-        public int protocol() {
-            return Protocol.DATABASE_QUORUM;
-        }
     }
 
     /** Writes to the key-value store. */
@@ -408,11 +406,6 @@ public interface Command {
         @Override
         public CommandResult apply(CommandContext context) {
             return context.keyValueState().apply(write, context.writeContext());
-        }
-
-        @Override
-        public int protocol() {
-            return KvCodec.protocol(write);
         }
 
         @Override
@@ -472,11 +465,6 @@ public interface Command {
         }
 
         @Override
-        public int protocol() {
-            return Math.max(Protocol.WRITES_OF_MANY, KvCodec.protocol(write));
-        }
-
-        @Override
         public int bytes() {
             return KvCodec.bytes(write);
         }
@@ -503,11 +491,6 @@ public interface Command {
         public CommandResult apply(CommandContext context) {
             writes.forEach(each -> each.apply(context));
             return CommandResult.done(context.keyValueState().totals().revision());
-        }
-
-        @Override
-        public int protocol() {
-            return writes.stream().mapToInt(Command::protocol).reduce(Protocol.SHARED_WRITES, Math::max);
         }
 
         @Override
@@ -546,11 +529,6 @@ public interface Command {
         @Override
         public CommandResult apply(CommandContext context) {
             return context.keyValueState().changeLease(key, revision, millis, context.writeContext());
-        }
-
-        @Override
-        public int protocol() {
-            return Protocol.LEASE_CHANGES;
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.state;
 
 import io.arewealive.command.Refusal;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.CommandResult;
@@ -122,7 +121,7 @@ public final class FailureDecisions {
             return refused;
         }
         maintenances.begin(wanted.node(), context.timeMillis(), wanted.forMillis(), context.author(), wanted.reason());
-        if (wanted.node().isPresent() && context.isSupportedByAll(Protocol.INDEPENDENT_MAINTENANCE)) {
+        if (wanted.node().isPresent() && context.isSupportedByAll(ReplayVersions.INDEPENDENT_MAINTENANCE)) {
             maintenances.makeIndependent(wanted.node().get());
         }
         String until =

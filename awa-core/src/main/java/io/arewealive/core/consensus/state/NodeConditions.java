@@ -165,12 +165,12 @@ public final class NodeConditions {
         boolean isRestart = from == NodeState.LEFT || to == NodeState.LEFT;
         if (!counts
                 || subject.inMaintenance()
-                || (isRestart && subject.isSupported().test(Protocol.STEADY_RESTARTS))) {
+                || (isRestart && subject.isSupported().test(ReplayVersions.STEADY_RESTARTS))) {
             return flapping;
         }
         return before.isUnreachable()
                         && !before.isReported()
-                        && subject.isSupported().test(Protocol.STALL_BURSTS)
+                        && subject.isSupported().test(ReplayVersions.STALL_BURSTS)
                 ? flapping.withEndOfStall(before.sinceMillis(), timeMillis)
                 : flapping.withChange(timeMillis);
     }

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.step;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -9,11 +8,6 @@ import java.util.List;
 
 /** A message of the keep-alive protocol, which renews leases without a log entry. */
 public sealed interface LeaseMessage extends Message {
-
-    @Override
-    default int protocol() {
-        return Protocol.KEEP_ALIVES;
-    }
 
     /** Writes the binary form, beginning with the number of the variant. */
     void write(WireWriter out);

@@ -37,7 +37,8 @@ public sealed interface Message
 
     /**
      * Returns the first version of the {@link Protocol} that supports this message. The message is not sent to nodes
-     * with an earlier version.
+     * with an earlier version. Only a message that is newer than {@link Protocol#OLDEST_SUPPORTED} overrides this
+     * method.
      */
     default int protocol() {
         return Protocol.FIRST;
@@ -57,30 +58,18 @@ public sealed interface Message
     }
 
     /** A message of the Raft protocol. */
-    record Raft(RaftMessage message) implements Message {
-
-        @Override
-        public int protocol() {
-            return message instanceof RaftMessage.Pull pull && pull.mode() != RaftMessage.Pull.Mode.EAGER
-                    ? Protocol.IDLE_PULLS
-                    : Protocol.FIRST;
-        }
-    }
+    record Raft(RaftMessage message) implements Message {}
 
     /** The regular heartbeat to the nodes that monitor the sender. */
     record Heartbeat(NodeFacts facts) implements Message {}
 
     /**
      * Checks whether a node is alive. The receiver replies immediately, and then sends heartbeats to the sender for a
-     * few seconds. A negative number also requests the receiver's startup history; earlier versions treat such a ping
-     * like any other.
+     * few seconds. A negative number also requests the receiver's startup history.
      */
     record Ping(long number) implements Message {
 
-        /**
-         * Pings with this number or higher only measure the round-trip time, and do not request heartbeats. Earlier
-         * versions treat them like any other ping.
-         */
+        /** Pings with this number or higher only measure the round-trip time, and do not request heartbeats. */
         public static final long FIRST_MEASUREMENT = 1L << 62;
 
         /** Returns true if the sender may be monitoring the receiver, and therefore needs its heartbeats. */
@@ -131,24 +120,14 @@ public sealed interface Message
     record ReadIndexReply(long number, OptionalLong index) implements Message {}
 
     /** A request from a component on one node to its counterpart on another. It bypasses the state machine. */
-    record Request(long number, String topic, Bytes body) implements Message {
-        @Override
-        public int protocol() {
-            return Protocol.WRITES_OF_MANY;
-        }
-    }
+    record Request(long number, String topic, Bytes body) implements Message {}
 
     /**
      * The reply to a {@link Request}.
      *
      * @param refusal why the request was refused; empty if it was answered
      */
-    record Reply(long number, String refusal, Bytes body) implements Message {
-        @Override
-        public int protocol() {
-            return Protocol.WRITES_OF_MANY;
-        }
-    }
+    record Reply(long number, String refusal, Bytes body) implements Message {}
 
     /** A voter is about to stop and asks to be removed from the voters. */
     record Leaving() implements Message {}

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.step;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -12,11 +11,6 @@ import java.util.List;
 
 /** A message that informs the nodes of a large cluster about the nodes that they do not monitor themselves. */
 public sealed interface MonitoringMessage extends Message {
-    @Override
-    default int protocol() {
-        return Protocol.NEIGHBOURS;
-    }
-
     /** Writes the binary form, beginning with the number of the variant. */
     void write(WireWriter out);
 
@@ -78,11 +72,6 @@ public sealed interface MonitoringMessage extends Message {
 
     /** The leader's notice to an observer that the node from which it pulls the log is lost. */
     record UpstreamLost(NodeId upstream) implements MonitoringMessage {
-
-        @Override
-        public int protocol() {
-            return Protocol.IDLE_PULLS;
-        }
 
         @Override
         public void write(WireWriter out) {

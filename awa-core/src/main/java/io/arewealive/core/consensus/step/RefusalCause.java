@@ -15,7 +15,9 @@ public enum RefusalCause {
     /** More connections were opened at once than this node accepts. */
     BUSY("too many connections: "),
     /** The peer runs as another user of this host, and this node has no keys. */
-    ANOTHER_USER("another user: ");
+    ANOTHER_USER("another user: "),
+    /** The peer runs a version of AWA that is too old to form a cluster with this node. */
+    OLD_VERSION("unsupported version of AWA: ");
 
     private final String prefix;
 

@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.step;
 
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -21,11 +20,6 @@ public sealed interface RoutedMessage extends Message {
 
     /** Writes the binary form, beginning with the number of the variant. */
     void write(WireWriter out);
-
-    @Override
-    default int protocol() {
-        return Protocol.NO_VIEW;
-    }
 
     /**
      * A message from an observer to the leader.

@@ -4,10 +4,8 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobEntry;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
@@ -191,9 +189,8 @@ public final class JobController {
         rules.setRecordBytes(node.keys().view().totals().ownBytes());
         rules.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         List<JobDecision> decisions = rules.decide(snapshot, threads.nowNanos(), clusterTime.get());
-        boolean mayShare = !decisions.isEmpty() && Protocols.allSupport(node.status(), Protocol.SHARED_WRITES);
         for (JobDecision decision : decisions) {
-            threads.reportingFailures("a step of a job", () -> execute(decision, mayShare))
+            threads.reportingFailures("a step of a job", () -> execute(decision))
                     .run();
         }
         writes.flush(threads.nowNanos());
@@ -219,9 +216,9 @@ public final class JobController {
         }
     }
 
-    private void execute(JobDecision decision, boolean mayShare) {
+    private void execute(JobDecision decision) {
         if (decision instanceof JobDecision.Write write) {
-            add(write, mayShare);
+            add(write);
         } else if (decision instanceof JobDecision.Begin begin) {
             writes.begun(begin.name(), threads.nowNanos());
             runs.begin(begin.name(), begin);
@@ -247,9 +244,9 @@ public final class JobController {
         }
     }
 
-    private void add(JobDecision.Write write, boolean mayShare) {
+    private void add(JobDecision.Write write) {
         try {
-            writes.add(write, mayShare, threads.nowNanos());
+            writes.add(write, threads.nowNanos());
         } catch (RuntimeException | Error e) { // the record cannot be encoded
             rulesThread.execute(() -> rules.written(write.number(), unknown(e)));
             throw e;

@@ -1,7 +1,6 @@
 package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.base.values.PersistentMap;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.failover.jobs.rules.JobEntry;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
 import io.arewealive.core.failover.jobs.rules.RunLease;
@@ -70,11 +69,7 @@ public final class JobEntries {
             NodeState state = node.id().equals(status.viewerId()) ? NodeState.ONLINE : node.state();
             nodes.put(
                     node.id(),
-                    new JobSnapshot.Member(
-                            node.name(),
-                            state,
-                            node.protocol().orElse(Protocol.STORED_JOBS) < Protocol.STORED_JOBS,
-                            node.info().fitness() == Fitness.AVOIDED));
+                    new JobSnapshot.Member(node.name(), state, node.info().fitness() == Fitness.AVOIDED));
         }
         return new JobSnapshot(
                 status.viewerId(),

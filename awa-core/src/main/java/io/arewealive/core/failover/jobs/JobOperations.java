@@ -35,11 +35,6 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
         if (!snapshot.entries().containsKey(name)) {
             throw new RejectedException("there is no job \"" + name + "\"; list all with ", Remedies.listJobs());
         }
-        List<String> earlier = snapshot.earlierVersions();
-        if (!earlier.isEmpty() && operation != JobOperation.RESUME) {
-            throw new RejectedException("the version of AWA on " + String.join(", ", earlier)
-                    + " is too old for operations on jobs; upgrade all nodes");
-        }
         if (!entry.isReadable() && operation != JobOperation.FORGET) {
             throw new RejectedException(
                     "a record of the job " + name + " cannot be read; for the remedy see ", Remedies.status());

@@ -29,11 +29,7 @@ public final class JobWrites {
 
     private static final long SHORT_RUN_NANOS = Duration.ofMillis(10).toNanos();
 
-    /**
-     * How long batching is disabled after a batch was refused. A batch can be refused even though the status says that
-     * all nodes support batches: the Raft leader may know of a node with an older AWA version that the status does not
-     * show.
-     */
+    /** How long batching is disabled after a batch was refused, so that each write gets its own outcome. */
     private static final long REFUSAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final int MAX_BYTES = 128 * 1024;
@@ -67,17 +63,11 @@ public final class JobWrites {
         this.written = written;
     }
 
-    /**
-     * Submits a write immediately, or adds it to the batch that {@link #flush} submits.
-     *
-     * @param mayShare whether all nodes support batched commands, according to the status
-     */
-    public void add(JobDecision.Write write, boolean mayShare, long nowNanos) {
+    /** Submits a write immediately, or adds it to the batch that {@link #flush} submits. */
+    public void add(JobDecision.Write write, long nowNanos) {
         Command command = JobCommands.of(write);
         boolean wasRefused = refusedNanos.isPresent() && nowNanos - refusedNanos.getAsLong() < REFUSAL_NANOS;
-        if (!mayShare
-                || wasRefused
-                || !(write instanceof JobDecision.ClaimRun || write instanceof JobDecision.EndRun)) {
+        if (wasRefused || !(write instanceof JobDecision.ClaimRun || write instanceof JobDecision.EndRun)) {
             store.accept(command, outcome -> written.accept(outcome, write.number()));
             return;
         }

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.failover.leadership.rules.Candidate;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.records.RecordSnapshot;
@@ -45,7 +44,7 @@ public final class IdleHooks {
                 .flatMap(held -> state.candidates().stream()
                         .filter(each -> each.node().equals(held.holder().node()))
                         .findAny());
-        if (leader.isEmpty() || !listsItsHooks(leader.get(), status)) {
+        if (leader.isEmpty() || findOnline(leader.get().node(), status).isEmpty()) {
             return List.of();
         }
         Map<String, String> nodeByHook = new TreeMap<>();
@@ -59,16 +58,6 @@ public final class IdleHooks {
                 .map(hook -> idle(
                         hook.getKey(), hook.getValue(), leadership, leader.get().name()))
                 .toList();
-    }
-
-    /**
-     * Returns true if the candidate is online and its record lists its hooks. Older AWA versions list no hooks, even if
-     * they have some.
-     */
-    private static boolean listsItsHooks(Candidate candidate, ClusterStatus status) {
-        return findOnline(candidate.node(), status)
-                .filter(node -> node.protocol().orElse(0) >= Protocol.NAMED_HOOKS)
-                .isPresent();
     }
 
     private static Optional<NodeStatus> findOnline(NodeId id, ClusterStatus status) {

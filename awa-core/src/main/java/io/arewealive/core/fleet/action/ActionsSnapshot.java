@@ -3,7 +3,6 @@ package io.arewealive.core.fleet.action;
 import static java.util.Comparator.comparing;
 
 import io.arewealive.core.base.values.Backoff;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.service.Level;
@@ -94,20 +93,10 @@ public record ActionsSnapshot(
         return new MasterRules(states, actions.values());
     }
 
-    /**
-     * Returns the replication state of a service. The result is empty if the service has no replication state, or if
-     * the monitoring node runs an earlier version that does not update the state.
-     */
+    /** Returns the replication state of a service; empty if the service has none. */
     public Optional<ReplicationRecord> replication(String key) {
         ServiceRecord record = states.get(key);
-        if (record == null || record.replication().isEmpty()) {
-            return Optional.empty();
-        }
-        NodeId monitor = Prober.of(key, available).map(Prober::node).orElse(null);
-        boolean isOutdated = nodes.stream()
-                .anyMatch(node -> node.id().equals(monitor)
-                        && node.protocol().orElse(Protocol.VERSION) < Protocol.REPLICATION_STATES);
-        return isOutdated ? Optional.empty() : record.replication();
+        return record == null ? Optional.empty() : record.replication();
     }
 
     /** Returns whether a service was running at its last confirmed probe. */

@@ -7,9 +7,7 @@ import io.arewealive.check.CheckTerms;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.fleet.probe.BackgroundThreads;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
@@ -162,22 +160,15 @@ public final class CheckService implements AutoCloseable {
     public void requireValid(String checks) {
         List<CheckDefinition> definitions = CheckDefinition.read(checks);
         CheckDefinition.requireValid(definitions, kinds.all());
-        definitions.forEach(this::requireSupport);
+        definitions.forEach(this::requireKnownTargets);
     }
 
-    /**
-     * Validates the {@code only-on} and {@code repairs} fields against the cluster. Rejects these fields while any node
-     * runs an earlier version, because that node would report the check as unsupported.
-     */
-    private void requireSupport(CheckDefinition check) {
+    /** Validates the {@code only-on} and {@code repairs} fields against the cluster. */
+    private void requireKnownTargets(CheckDefinition check) {
         if (check.repairs().isEmpty() && check.nodes().equals(NodeNames.ALL)) {
             return;
         }
         ClusterStatus status = context.snapshot().get().status();
-        Protocols.findEarlier(status, Protocol.TARGETED_CHECKS).ifPresent(node -> {
-            throw new IllegalArgumentException("check " + check.name() + ": " + node.name()
-                    + " does not know the fields only-on and repairs; upgrade it first");
-        });
         if (status.nodes().stream().map(NodeStatus::name).noneMatch(check.nodes()::contains)) {
             throw new IllegalArgumentException(
                     "check " + check.name() + ": only-on matches no node; the status lists all nodes");

@@ -205,8 +205,8 @@ public final class ServiceRecords {
     }
 
     /**
-     * Infers {@link ServiceRecord#presence} from the state code and the problem text. This is needed for records from
-     * nodes of earlier versions, which do not store that field.
+     * Infers {@link ServiceRecord#presence} from the state code and the problem text. This is needed to read
+     * stored records that were written before that field existed.
      */
     private static Presence implied(StateCode code, Optional<String> problem) {
         return problem.filter(text -> text.matches("the certificate .*is valid until .*"))

@@ -7,7 +7,6 @@ import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.RequestRefusal;
 import io.arewealive.node.NodeId;
@@ -120,8 +119,6 @@ public final class NodeRequests implements Requests, AutoCloseable {
                     .findFirst();
             if (node.isEmpty() || node.get().protocol().isEmpty()) {
                 inTurn.accept(new Answer.Missing(name));
-            } else if (node.get().protocol().getAsLong() < Protocol.WRITES_OF_MANY) {
-                inTurn.accept(new Answer.Refused(name, "it runs an older version, which does not support questions"));
             } else {
                 ask(new PendingQuestion(node.get().id(), name, inTurn), seen, topic, question.clone(), timeout);
             }

@@ -6,7 +6,6 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.node.api.CoreSettings;
@@ -137,7 +136,7 @@ public final class SettingsAdoption implements AutoCloseable {
     }
 
     private static boolean canAnswer(NodeStatus node) {
-        return node.state() == NodeState.ONLINE && node.protocol().orElse(Protocol.VERSION) >= Protocol.LEASE_CHANGES;
+        return node.state() == NodeState.ONLINE;
     }
 
     private void run(List<NodeStatus> nodes) {

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Derives the {@link Presence} of a node that runs an earlier version. Such a node writes only its leadership and its
- * reports.
+ * Derives a {@link Presence} from stored records that were written before presences existed. Such data contains only
+ * the leadership and the reports of a package. A package that was blocked or frozen before a full-stop upgrade may
+ * still be running, and must not start on a second node.
  *
  * @param leadership the leadership of the package
  * @param stored the presences that are stored
@@ -32,7 +33,7 @@ record ImpliedPresence(
                 .map(this::of)
                 .or(() -> leadership
                         .held()
-                        .filter(held -> definition.freezes() && isUnrecorded(held.lease()) && isEarlierVersion(held))
+                        .filter(held -> definition.freezes() && isUnrecorded(held.lease()) && hasNoOwnPresence(held))
                         .filter(held -> report.filter(last -> last.token() == held.lease())
                                 .isEmpty())
                         .map(this::of));
@@ -42,7 +43,7 @@ record ImpliedPresence(
         return stored.stream().noneMatch(each -> each.run().token() == token);
     }
 
-    private boolean isEarlierVersion(HeldLease held) {
+    private boolean hasNoOwnPresence(HeldLease held) {
         return stored.stream()
                 .noneMatch(each ->
                         each.node().equals(held.holder().node()) && each.host().incarnation() != 0);

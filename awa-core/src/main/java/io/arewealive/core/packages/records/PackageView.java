@@ -1,7 +1,6 @@
 package io.arewealive.core.packages.records;
 
 import io.arewealive.core.consensus.state.OfflineReason;
-import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.leadership.rules.Candidate;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
@@ -163,11 +162,6 @@ public final class PackageView {
                 .filter(addresses -> !addresses.isEmpty())
                 .findFirst()
                 .map(addresses -> "it gets " + String.join(", ", addresses) + " only at its next start");
-    }
-
-    /** Returns true if no node is known to have a protocol version below the given one. */
-    public boolean allNodesSupport(int protocol) {
-        return Protocols.allSupport(status, protocol);
     }
 
     public Optional<HeldLease> held() {

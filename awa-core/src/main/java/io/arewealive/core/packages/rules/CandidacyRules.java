@@ -59,7 +59,7 @@ public final class CandidacyRules {
         Optional<LeadershipOptions> options = isFit
                         && view.isDefined()
                         && closingNanos.isEmpty()
-                        && !isBlockedOnEarlierVersion(step)
+                        && !isBlockedInOldRecords(step)
                         && (hasRun || !isMovedHereTooSoon(step))
                 ? step.placement().options(view.name(), maintenanceMove.mayReturn(), obeyedPredecessors::contains)
                 : Optional.empty();
@@ -105,10 +105,10 @@ public final class CandidacyRules {
     }
 
     /**
-     * Returns true if the package is blocked on a node that runs an earlier version. Such a node clears the blocked
-     * state only while the package has no holder, so this node must not be a candidate.
+     * Returns true if stored records from before presences existed show the package as blocked. This node must not be
+     * a candidate until that state is cleared.
      */
-    private static boolean isBlockedOnEarlierVersion(PackageStep step) {
+    private static boolean isBlockedInOldRecords(PackageStep step) {
         return step.view().implied().filter(Presence::isStray).isPresent();
     }
 

@@ -2,7 +2,6 @@ package io.arewealive.core.packages.rules;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.packages.records.ListedNodes;
 import io.arewealive.core.packages.records.PackageView;
 import io.arewealive.core.packages.records.Presence;
@@ -122,9 +121,7 @@ public final class PackageMachine {
                 || view.held()
                         .filter(held -> !view.isLost(held.holder().node()))
                         .isEmpty();
-        return isWriter && view.allNodesSupport(Protocol.PLANNED_OPERATIONS)
-                ? ListedNodes.update(view).map(Proposal::new)
-                : Optional.empty();
+        return isWriter ? ListedNodes.update(view).map(Proposal::new) : Optional.empty();
     }
 
     private boolean isFit(PackageStep step) {

@@ -452,23 +452,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .orElse(Duration.ZERO);
     }
 
-    /**
-     * Returns the dependent packages that the stop supervisor must stop before this package. The set is empty while a
-     * node with an earlier version could take over, because that node would not wait the extra time that these stops
-     * take.
-     */
+    /** Returns the dependent packages that the stop supervisor must stop before this package. */
     public Set<String> stoppedBefore(String name) {
-        Set<String> followers = relations.allFollowers(name);
-        if (followers.isEmpty()) {
-            return followers;
-        }
-        PackageView view = packages.view(name);
-        boolean hasEarlierVersion = view.candidates().stream()
-                .filter(node -> view.row(node).isPresent() && packages.incarnationOf(node) == 0)
-                .anyMatch(node -> view.presence(node)
-                        .filter(each -> each.host().incarnation() != 0)
-                        .isEmpty());
-        return hasEarlierVersion ? Set.of() : followers;
+        return relations.allFollowers(name);
     }
 
     private PackageDefinition plan(String name) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.packages.rules;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.packages.records.SlowStop;
 import java.time.Duration;
@@ -35,8 +34,7 @@ record PlannedStop(long sinceNanos, Instant since, Duration limit) {
     Optional<SlowStop> findSlowStop(PackageStep step, long token) {
         if (!step.hasElapsed(sinceNanos, RECORD_DELAY)
                 || step.hasElapsed(sinceNanos, SlowStop.LIMIT.minus(limit))
-                || step.local().leaseRemaining(token).isZero()
-                || !step.view().allNodesSupport(Protocol.PLANNED_OPERATIONS)) {
+                || step.local().leaseRemaining(token).isZero()) {
             return Optional.empty();
         }
         return step.local().stoppingUnit().map(unit -> new SlowStop(unit, since));

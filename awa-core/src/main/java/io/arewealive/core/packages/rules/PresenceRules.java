@@ -1,6 +1,5 @@
 package io.arewealive.core.packages.rules;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.packages.records.HostFacts;
 import io.arewealive.core.packages.records.PackageView;
 import io.arewealive.core.packages.records.Presence;
@@ -73,12 +72,9 @@ final class PresenceRules {
     }
 
     private HostFacts facts(PackageStep step) {
-        return step.view().allNodesSupport(Protocol.PLANNED_OPERATIONS)
-                ? step.local()
-                        .facts()
-                        .with(new HostFacts.History(
-                                runs.hasFailedStart(), probes.seesOtherRun(), runs.pendingAddresses(step)))
-                : step.local().facts();
+        return step.local()
+                .facts()
+                .with(new HostFacts.History(runs.hasFailedStart(), probes.seesOtherRun(), runs.pendingAddresses(step)));
     }
 
     private static Presence stored(PackageStep step) {

@@ -25,7 +25,6 @@ class EventBacklogTest {
     private Instant now = Instant.EPOCH;
     private long last;
     private long epoch = 1;
-    private boolean isLeaderEarlier;
 
     private void publish(String subject, Map<String, String> details) {
         events.add(new Event(EventStream.CLUSTER, ++last, now, EventType.SERVICE, Severity.INFO, subject, "", details));
@@ -37,7 +36,7 @@ class EventBacklogTest {
 
     private EventBacklog backlog() {
         var filter = new EventBacklog.Filter(event -> !event.subject().equals(UNWANTED), Instant.ofEpochSecond(60));
-        return new EventBacklog(events, epoch, log, filter, isLeaderEarlier);
+        return new EventBacklog(events, epoch, log, filter);
     }
 
     /** Returns the subjects and numbers of each batch. */
@@ -91,18 +90,5 @@ class EventBacklogTest {
 
         epoch++;
         assertEquals(List.of(List.of("alerts0", "open0")), deliver());
-    }
-
-    @Test
-    void leaderOfAnEarlierVersionIsLeftWhatItSendsItself() {
-        isLeaderEarlier = true;
-        publish("a");
-        publish("job", Map.of("alert", "1", "job", "report"));
-        publish("general", Map.of("alert", "2"));
-        publish("b");
-        assertEquals(List.of(List.of("general3")), deliver());
-
-        isLeaderEarlier = false;
-        assertEquals(List.of(), deliver());
     }
 }

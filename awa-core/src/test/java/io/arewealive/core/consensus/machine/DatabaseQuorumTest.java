@@ -449,33 +449,6 @@ class DatabaseQuorumTest {
         assertTrue(has(4, "second"));
     }
 
-    /** The earlier version could not be deployed again otherwise. */
-    @ParameterizedTest
-    @CsvSource({"13, false", "14, true"})
-    void logKeepsItsFormatWhenTheTableIsEmptied(int protocol, boolean isCompressed) {
-        database.quorum = QuorumSetting.INSTANCES;
-        form(1);
-        database.quorum = QuorumSetting.MIXED;
-        database.start(2, 3);
-        cluster.host(2).protocol = protocol;
-        cluster.host(3).protocol = protocol;
-        cluster.run(SOON);
-        cluster.stop(1);
-        cluster.run(LONG);
-        database.start(4);
-        cluster.run(SOON);
-        cluster.stop(2, 3);
-        cluster.run(LONG);
-        assertEquals(isCompressed, database.head().orElseThrow().log().isCompressed());
-
-        database.rows.clear();
-        database.blocks.clear();
-        cluster.run(LONG);
-
-        assertTrue(write(4, "second"));
-        assertEquals(isCompressed, database.head().orElseThrow().log().isCompressed());
-    }
-
     @Test
     @Tag("slow")
     void rollingUpdateChangesTheQuorumAndBack() {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimTieBreaker;
 import io.arewealive.kv.KvValue;
@@ -85,20 +84,6 @@ class KeepAliveTest {
 
         assertTrue(
                 withLease <= cluster.host(3).messageCount + 10, withLease + " against " + cluster.host(3).messageCount);
-    }
-
-    @ParameterizedTest
-    @Tag("slow")
-    @ValueSource(ints = {3, 4})
-    void allRenewalsAreWrittenWhileANodeIsOlder(int old) {
-        LeadershipHolder holder = start(4, 2);
-        cluster.host(old).protocol = Protocol.KEEP_ALIVES - 1;
-        run(holder, Duration.ofSeconds(12));
-        long before = logIndex();
-
-        run(holder, Duration.ofSeconds(9));
-
-        assertTrue(logIndex() - before >= 18, logIndex() - before + " entries");
     }
 
     @ParameterizedTest

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
@@ -113,19 +112,6 @@ class LargeClusterTest {
         cluster.local.host(8).frozen = true;
 
         cluster.await(Duration.ofMillis(920), cluster.allExcept(List.of(8)), List.of(8), OFFLINE);
-    }
-
-    @Test
-    void neighbourOfAnEarlierVersionGetsHeartbeatsAtTheFullRate() {
-        var cluster = new LargeCluster(12, 16);
-        cluster.local.kill(7);
-        cluster.local.host(7).protocol = Protocol.SLOW_HEARTBEATS - 1;
-        cluster.local.boot(cluster.local.host(7));
-        cluster.local.run(Duration.ofSeconds(3));
-
-        Map<Integer, Double> rates = cluster.messagesPerSecond();
-
-        assertTrue(rates.getOrDefault(8, 0.0) > 10 && rates.getOrDefault(11, 0.0) < 10, rates::toString);
     }
 
     /** The new node has no table for four seconds, because its disk is slow. */
@@ -565,23 +551,5 @@ class LargeClusterTest {
         others.forEach(subject ->
                 assertEquals(Optional.empty(), cluster.status(2, subject).reportedBy()));
         assertEquals(List.of(), cluster.stateChanges(others, others));
-    }
-
-    @Test
-    void allNodesAreMonitoredWhileOneRunsAnOlderVersion() {
-        var cluster = new LargeCluster(10, 13);
-        cluster.local.kill(5);
-        cluster.local.host(5).protocol = Protocol.NEIGHBOURS - 1;
-
-        cluster.local.boot(cluster.local.host(5));
-        cluster.local.run(Duration.ofSeconds(3));
-        cluster.all()
-                .forEach(subject -> assertEquals(
-                        Optional.empty(), cluster.status(9, subject).reportedBy()));
-
-        cluster.local.stop(5);
-        cluster.local.run(Duration.ofSeconds(3));
-        assertEquals(Optional.of("n1"), cluster.status(9, 3).reportedBy());
-        assertEquals(List.of(), cluster.stateChanges(cluster.allExcept(List.of(5)), cluster.allExcept(List.of(5))));
     }
 }

@@ -3,7 +3,6 @@ package io.arewealive.core.consensus.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
@@ -133,18 +132,6 @@ class LockExpiryTest {
         cluster.clockMillis += hours * HOUR_MILLIS;
 
         assertEndsBetween(TIME, isAfterRestart ? TIME.multipliedBy(2) : TIME.plusSeconds(1));
-    }
-
-    @Test
-    @Tag("slow")
-    void leaseHasNoSecondKeyWhileANodeIsOlder() {
-        cluster.host(2).protocol = Protocol.LOCK_ENDS - 1;
-        cluster.run(Duration.ofSeconds(12));
-        lock(TIME);
-
-        assertEquals(
-                1, cluster.host(1).snapshot().keys().view().leases(1).get(0).keys());
-        assertEndsBetween(TIME, TIME.plusSeconds(1));
     }
 
     private long lock(Duration time) {

@@ -85,7 +85,7 @@ class NodesWithoutDatabaseTest {
     @ValueSource(booleans = {true, false})
     void serverWithOwnWorkKeepsItsQuorumAndEmptyInstancesWaitForIt(boolean isEarlier) {
         database.startWithout(LocalCluster.node(2), isEarlier ? QuorumNeed.NONE : QuorumNeed.OWN_WORK);
-        cluster.host(2).protocol = isEarlier ? Protocol.WRITE_STALLS : Protocol.VERSION;
+        cluster.host(2).protocol = isEarlier ? Protocol.OLDEST_SUPPORTED : Protocol.VERSION;
         cluster.run(SOON);
         cluster.stop(1);
         assertTrue(write(2, "second"));

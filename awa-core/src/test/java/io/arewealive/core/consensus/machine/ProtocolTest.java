@@ -29,17 +29,17 @@ import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.core.consensus.step.WriteProgress;
-import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.simulation.LocalCluster;
-import io.arewealive.kv.KvValue;
-import io.arewealive.kv.KvWrite;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import java.time.Duration;
 import java.util.List;
@@ -48,19 +48,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of different versions in one cluster. */
 class ProtocolTest {
 
     private static final NodeId NODE = new NodeId(new UUID(0, 1));
-
-    /** A write that the first version does not support, like those of leaderships and locks. */
-    private static final KvWrite NEWER_WRITE = new KvWrite.All(List.of(new KvWrite.Set("a", KvValue.of("1"), 0)));
 
     private long index;
 
@@ -85,50 +80,6 @@ class ProtocolTest {
         }
     }
 
-    @ParameterizedTest
-    @Tag("slow")
-    @ValueSource(ints = {3, 5, 9})
-    void acceptsNewerCommandsWhileNodesJoin(int size) {
-        var cluster = new LocalCluster(size);
-        for (int number = 1; number <= size; number++) {
-            cluster.start(number, number == 1);
-            for (int round = 0; round < 20; round++) {
-                cluster.run(Duration.ofMillis(5));
-                for (int writer = 1; writer <= number; writer++) {
-                    cluster.client.write(
-                            writer, cluster.client.newCommandId(writer), NEWER_WRITE, Duration.ofSeconds(5));
-                }
-            }
-        }
-        cluster.run(Duration.ofSeconds(10));
-
-        List<Object> answers = IntStream.rangeClosed(1, size)
-                .boxed()
-                .flatMap(number -> cluster.host(number).answers.values().stream())
-                .toList();
-        assertEquals(
-                Optional.empty(),
-                answers.stream().filter(Outcome.Refused.class::isInstance).findFirst());
-        assertTrue(answers.stream().anyMatch(Outcome.Done.class::isInstance));
-    }
-
-    @Test
-    void acceptsNewerCommandsAfterNodeHasCrashedDuringItsAdmission() {
-        LocalCluster cluster = startThree(1);
-        cluster.start(4, false);
-        cluster.runUntil(
-                Duration.ofSeconds(10),
-                "the row of n4",
-                () -> cluster.host(1).snapshot().table().find("n4").isPresent());
-        cluster.kill(4);
-        cluster.run(Duration.ofSeconds(30));
-
-        for (int number = 1; number <= 3; number++) {
-            assertEquals(
-                    "done", cluster.client.writeAndWait(number, NEWER_WRITE).explain());
-        }
-    }
-
     @Test
     void statusShowsTheRecordedVersionOfANodeThatWasNeverHeard() {
         LocalCluster cluster = startThree(1);
@@ -142,9 +93,47 @@ class ProtocolTest {
         cluster.run(Duration.ofSeconds(10));
 
         assertEquals(
-                Optional.of("n3"),
-                Protocols.findEarlier(cluster.host(4).snapshot().status(), Protocol.VERSION)
-                        .map(NodeStatus::name));
+                List.of("n3"),
+                cluster.host(4).snapshot().status().nodes().stream()
+                        .filter(node -> node.protocol().orElse(Protocol.VERSION) < Protocol.VERSION)
+                        .map(NodeStatus::name)
+                        .toList());
+    }
+
+    @Test
+    void refusesPeerWithUnsupportedVersionUntilItIsUpgraded() {
+        LocalCluster cluster = startThree(1);
+        cluster.kill(3);
+        cluster.host(3).protocol = Protocol.OLDEST_SUPPORTED - 1;
+        cluster.boot(cluster.host(3));
+        cluster.run(Duration.ofSeconds(20));
+
+        ClusterStatus status = cluster.host(1).snapshot().status();
+        assertEquals(List.of("n1", "n2"), online(status));
+        Problem refusal = status.problems().stream()
+                .filter(each -> each.code() == ProblemCode.MESSAGES_REFUSED)
+                .findFirst()
+                .orElseThrow();
+        assertTrue(
+                refusal.message()
+                        .startsWith("refused messages from n3: unsupported version of AWA: it uses protocol 20, but"
+                                + " this node requires protocol 21 or later"),
+                refusal::message);
+
+        cluster.kill(3);
+        cluster.host(3).protocol = Protocol.OLDEST_SUPPORTED;
+        cluster.boot(cluster.host(3));
+        cluster.run(Duration.ofSeconds(20));
+
+        assertEquals(List.of("n1", "n2", "n3"), online(cluster.host(1).snapshot().status()));
+    }
+
+    private static List<String> online(ClusterStatus status) {
+        return status.nodes().stream()
+                .filter(node -> node.state() == NodeState.ONLINE)
+                .map(NodeStatus::name)
+                .sorted()
+                .toList();
     }
 
     @Test

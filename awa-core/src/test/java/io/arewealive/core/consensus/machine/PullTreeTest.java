@@ -1,14 +1,12 @@
 package io.arewealive.core.consensus.machine;
 
 import static io.arewealive.status.NodeState.OFFLINE;
-import static io.arewealive.status.NodeState.ONLINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.EventType;
@@ -163,18 +161,6 @@ class PullTreeTest {
 
         assertFalse(cluster.voters().contains(previous), cluster.voters()::toString);
         assertEquals(3, cluster.voters().size());
-    }
-
-    @Test
-    void nodeOfThePreviousVersionServesNobody() {
-        int old = upstreamOf(secondTier().get(0));
-        local.kill(old);
-        local.host(old).protocol = Protocol.IDLE_PULLS - 1;
-        local.boot(local.host(old));
-        cluster.await(SECOND, cluster.all(), cluster.all(), ONLINE);
-        local.run(Duration.ofSeconds(3));
-
-        assertFalse(observers().stream().map(this::upstreamOf).toList().contains(old));
     }
 
     private long grant(int number) {

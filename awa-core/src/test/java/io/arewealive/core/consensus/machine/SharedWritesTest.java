@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.Deflate;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
@@ -77,16 +75,6 @@ class SharedWritesTest {
                         .filter(event -> event.type() == EventType.LEADERSHIP)
                         .map(event -> event.message())
                         .toList());
-    }
-
-    @Test
-    void sharedWritesAreRefusedWhileANodeCouldNotReadThem() {
-        cluster.kill(3);
-        cluster.host(3).protocol = Protocol.SHARED_WRITES - 1;
-        cluster.boot(cluster.host(3));
-        cluster.settle(Duration.ofSeconds(30), 1, 2, 3);
-
-        assertTrue(submit(new Command.WriteEach(List.of(create("a", "first")))).isRefused(Refusal.INVALID));
     }
 
     @Test

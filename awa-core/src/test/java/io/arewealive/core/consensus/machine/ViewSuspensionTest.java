@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimHost;
@@ -41,17 +40,6 @@ class ViewSuspensionTest {
         cluster.local.run(SECOND.multipliedBy(8));
         assertEquals(List.of(), suspended(cluster, cluster.all()));
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
-    }
-
-    @Test
-    void viewIsResumedWhileAnEarlierVersionRuns() {
-        var cluster = new LargeCluster(SIZE, 2);
-        restartWith(cluster, 5, Protocol.NO_VIEW - 1);
-        assertEquals(List.of(), suspended(cluster, cluster.allExcept(List.of(5))));
-
-        restartWith(cluster, 5, Protocol.VERSION);
-        assertEquals(cluster.all(), suspended(cluster, cluster.all()));
-        cluster.assertShown(cluster.all(), cluster.all(), ONLINE);
     }
 
     @Test
@@ -154,13 +142,6 @@ class ViewSuspensionTest {
                                         .filter(it -> it.status().quorum())
                                         .isPresent()));
         cluster.await(SECOND.multipliedBy(5), observers, observers, ONLINE);
-    }
-
-    private static void restartWith(LargeCluster cluster, int number, int protocol) {
-        cluster.local.kill(number);
-        cluster.local.host(number).protocol = protocol;
-        cluster.local.boot(cluster.local.host(number));
-        cluster.local.run(SECOND.multipliedBy(8));
     }
 
     private static List<Integer> suspended(LargeCluster cluster, List<Integer> numbers) {

@@ -61,8 +61,8 @@ final class JobCluster {
 
         final List<JobDecision> decided = new ArrayList<>();
 
-        /** The test plays such a node itself. */
-        boolean isEarlierVersion;
+        /** Whether the test writes this node's records itself, instead of running its rules. */
+        boolean isPlayedByTest;
 
         private long start;
         private long seenRevision;
@@ -109,7 +109,7 @@ final class JobCluster {
         }
 
         private JobSnapshot.Member member() {
-            return new JobSnapshot.Member(name, state, isEarlierVersion, isAvoided);
+            return new JobSnapshot.Member(name, state, isAvoided);
         }
 
         /** Like the real thread, it sleeps until something changes or the rules have asked for it. */
@@ -156,7 +156,7 @@ final class JobCluster {
         b.wakeNanos = 0;
         for (long end = millis + durationMillis; millis < end; millis += 10) {
             Stream.of(a, b)
-                    .filter(node -> node.state == NodeState.ONLINE && !node.isEarlierVersion && node.isAwake())
+                    .filter(node -> node.state == NodeState.ONLINE && !node.isPlayedByTest && node.isAwake())
                     .forEach(Instance::decide);
             if (millis % 100 == 0) {
                 alerts.observe(shown(), records(), b.isConnected, now());

@@ -31,7 +31,7 @@ class JobLeaseTest {
     private final JobCluster cluster = new JobCluster();
 
     JobLeaseTest() {
-        cluster.b.isEarlierVersion = true;
+        cluster.b.isPlayedByTest = true;
     }
 
     @ParameterizedTest

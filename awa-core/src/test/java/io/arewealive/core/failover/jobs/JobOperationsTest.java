@@ -138,13 +138,6 @@ class JobOperationsTest {
     }
 
     @Test
-    void refusesPauseThatAnEarlierVersionWouldIgnore() {
-        a.isEarlierVersion = true;
-
-        assertThrows(RejectedException.class, () -> cluster.operate(JobOperation.PAUSE));
-    }
-
-    @Test
     void waitingJobIsUnknownAsSoonAsTheQuorumIsLost() {
         assertEquals(JobState.WAITING, cluster.job().state());
 

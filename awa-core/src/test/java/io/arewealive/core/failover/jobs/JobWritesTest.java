@@ -39,11 +39,10 @@ class JobWritesTest {
         return cluster.a.decided(JobDecision.ClaimRun.class).get(0);
     }
 
-    private void claim(int count, boolean mayShare, long millis) {
+    private void claim(int count, long millis) {
         for (int i = 0; i < count; i++) {
             writes.add(
                     new JobDecision.ClaimRun(++lastNumber, claim.entry(), claim.run(), "", claim.lease()),
-                    mayShare,
                     millis * MILLI);
         }
         writes.flush(millis * MILLI);
@@ -59,7 +58,7 @@ class JobWritesTest {
 
     @Test
     void singleWriteIsSubmittedAtOnceAsItself() {
-        claim(1, true, 0);
+        claim(1, 0);
 
         assertInstanceOf(Command.Write.class, commands.get(0));
         assertEquals(Long.MAX_VALUE, writes.deadlineNanos());
@@ -67,9 +66,9 @@ class JobWritesTest {
 
     @Test
     void writesWaitForThePendingCommandAndEachGetsAnOutcome() {
-        claim(2, true, 0);
-        claim(1, true, 1);
-        claim(2, true, 2);
+        claim(2, 0);
+        claim(1, 1);
+        claim(2, 2);
         assertEquals(List.of(2), sizes());
 
         replies.get(0).accept(new Outcome.Unknown(CommandId.madeAt(0), "no answer"));
@@ -81,9 +80,9 @@ class JobWritesTest {
 
     @Test
     void lostCommandDelaysTheNextOneOnlyBriefly() {
-        claim(1, true, 0);
-        claim(1, true, 10);
-        claim(1, true, 59);
+        claim(1, 0);
+        claim(1, 10);
+        claim(1, 59);
         assertEquals(List.of(1), sizes());
         assertEquals(60 * MILLI, writes.deadlineNanos());
 
@@ -97,11 +96,11 @@ class JobWritesTest {
         writes.begun("first", 0);
         writes.begun("second", 0);
         writes.ended("first");
-        claim(2, true, 1);
+        claim(2, 1);
         assertEquals(List.of(), sizes());
 
         writes.ended("second");
-        claim(1, true, 2);
+        claim(1, 2);
 
         assertEquals(List.of(3), sizes());
     }
@@ -110,7 +109,7 @@ class JobWritesTest {
     void longRunsDelayOtherWritesOnlyBrieflyEvenIfFurtherOnesBegin() {
         writes.begun("first", 0);
         writes.begun("second", 8 * MILLI);
-        claim(1, true, 9);
+        claim(1, 9);
         assertEquals(List.of(), sizes());
         assertEquals(10 * MILLI, writes.deadlineNanos());
 
@@ -121,32 +120,25 @@ class JobWritesTest {
 
     @Test
     void fullCommandDoesNotWait() {
-        claim(130, true, 0);
+        claim(130, 0);
 
         assertEquals(List.of(64, 64), sizes());
     }
 
     @Test
-    void nothingIsSharedWhileANodeCouldNotReadIt() {
-        claim(3, false, 0);
-
-        assertEquals(List.of(1, 1, 1), sizes());
-    }
-
-    @Test
     void nothingIsSharedForAMinuteAfterARefusal() {
-        claim(2, true, 0);
-        replies.get(0).accept(new Outcome.Refused(CommandId.madeAt(0), Refusal.INVALID, "an older version"));
+        claim(2, 0);
+        replies.get(0).accept(new Outcome.Refused(CommandId.madeAt(0), Refusal.INVALID, "planted"));
 
-        claim(2, true, 59_999);
-        claim(3, true, 60_000);
+        claim(2, 59_999);
+        claim(3, 60_000);
 
         assertEquals(List.of(2, 1, 1, 3), sizes());
     }
 
     @Test
     void renewalKeepsItsOwnCommandAndDoesNotWait() {
-        claim(2, true, 0);
+        claim(2, 0);
 
         writes.add(new JobDecision.RenewRun(3, 7), true, 0);
 

@@ -64,7 +64,7 @@ class ManyJobsTest {
                         wall);
             }
             running.put(id(node), rules);
-            members.put(id(node), new JobSnapshot.Member("n" + node, NodeState.ONLINE, false, false));
+            members.put(id(node), new JobSnapshot.Member("n" + node, NodeState.ONLINE, false));
         }
         run(3_000);
     }

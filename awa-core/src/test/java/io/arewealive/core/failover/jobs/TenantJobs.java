@@ -54,7 +54,7 @@ final class TenantJobs {
     TenantJobs(int count) {
         for (int i = 0; i < count; i++) {
             nodes.add(new ScheduleRules(1, "", new LeaseTiming(Duration.ofSeconds(2))));
-            members.put(id(i), new JobSnapshot.Member("web-" + i, NodeState.ONLINE, false, false));
+            members.put(id(i), new JobSnapshot.Member("web-" + i, NodeState.ONLINE, false));
         }
     }
 

@@ -3,7 +3,6 @@ package io.arewealive.standalone.command.failover;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.packages.records.DesiredPackageState;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.packages.records.PackageRecords;
@@ -65,7 +64,7 @@ public final class KnownPackages {
     static Outcome define(
             Shell shell, Server server, CommandId id, String name, Map<String, String> values, Duration timeout) {
         var previous = find(server, PackageRecords.DEFINITIONS, name).map(PackageDefinition::addresses);
-        Outcome outcome = new ServerPackages(server).define(id, name, values, timeout);
+        Outcome outcome = server.packages().define(id, name, values, timeout);
         if (outcome.isDone()
                 && previous.isPresent()
                 && !previous.get().equals(PackageVariables.definitionOf(values).addresses())) {
@@ -73,24 +72,6 @@ public final class KnownPackages {
                     + " and then awa package run");
         }
         return outcome;
-    }
-
-    /**
-     * Warns about packages that cannot run on a renamed node, because their node list contains only the node's previous
-     * name. The warning is printed only while some node runs an older version. Later versions apply the rename to the
-     * list.
-     */
-    public static void warnOfRename(Shell shell, Server server, String previous, String name) {
-        if (server.status().nodes().stream()
-                .allMatch(row -> row.protocol().orElse(Protocol.VERSION) >= Protocol.PLANNED_OPERATIONS)) {
-            return;
-        }
-        definitions(server).forEach((each, definition) -> {
-            if (definition.nodes().contains(previous) && !definition.nodes().contains(name)) {
-                shell.say("warning: package " + each + " cannot run on " + name + " until you redefine the package"
-                        + " with that node name instead of " + previous);
-            }
-        });
     }
 
     static Map<String, PackageDefinition> definitions(Server server) {
@@ -120,7 +101,7 @@ public final class KnownPackages {
      */
     static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout, PackageWait wait) {
         Outcome outcome =
-                new ServerPackages(server).change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
+                server.packages().change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
         if (!outcome.isDone()) {
             throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
         }
@@ -128,7 +109,7 @@ public final class KnownPackages {
         awaitHalt(server, name, begin, wait);
         long halted = System.nanoTime();
         while (true) {
-            Outcome deleted = new ServerPackages(server).change(id, PackageChange.delete(name), timeout);
+            Outcome deleted = server.packages().change(id, PackageChange.delete(name), timeout);
             // Retry a refused deletion. A node that has not learned of the stop yet may briefly claim the halted
             // package, and the deletion is refused until that node releases the package again.
             if (!deleted.isRefused(Refusal.INVALID)

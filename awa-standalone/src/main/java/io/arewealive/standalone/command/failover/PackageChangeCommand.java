@@ -27,6 +27,6 @@ abstract class PackageChangeCommand extends WriteCommand {
 
     @Override
     protected Outcome edit(Server server, CommandId id, Duration timeout) {
-        return new ServerPackages(server).change(id, change(), timeout);
+        return server.packages().change(id, change(), timeout);
     }
 }

@@ -33,8 +33,7 @@ final class PackageDeleteCommand extends WriteCommand {
     protected Outcome edit(Server server, CommandId id, Duration timeout) {
         String known = existing(server, name).name();
         if (force) {
-            return new ServerPackages(server)
-                    .change(id, PackageChange.delete(known).forced(true), timeout);
+            return server.packages().change(id, PackageChange.delete(known).forced(true), timeout);
         }
         PackageWait wait = explicitTimeout()
                 .map(PackageWait::atMost)

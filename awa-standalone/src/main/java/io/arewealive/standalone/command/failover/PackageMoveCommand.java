@@ -113,7 +113,7 @@ final class PackageMoveCommand extends PackageChangeCommand {
         }
         for (PackageChange each : changes) {
             Outcome outcome =
-                    new ServerPackages(server).change(server.packages().newCommandId(), each, timeout);
+                    server.packages().change(server.packages().newCommandId(), each, timeout);
             if (!outcome.isDone()) {
                 shell().say("warning: the previous binding or ban of " + name() + " could not be restored: "
                         + outcome.explain());
@@ -122,8 +122,7 @@ final class PackageMoveCommand extends PackageChangeCommand {
     }
 
     private Outcome unbind(Server server, Duration timeout) {
-        return new ServerPackages(server)
-                .change(server.packages().newCommandId(), PackageChange.unbind(name()), timeout);
+        return server.packages().change(server.packages().newCommandId(), PackageChange.unbind(name()), timeout);
     }
 
     @Override

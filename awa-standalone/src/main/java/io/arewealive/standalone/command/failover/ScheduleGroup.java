@@ -11,7 +11,6 @@ import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;
-import io.arewealive.standalone.client.ServerVersions;
 import io.arewealive.standalone.client.StatusQueryCommand;
 import io.arewealive.standalone.client.WriteCommand;
 import io.arewealive.standalone.text.JsonText;
@@ -72,7 +71,7 @@ public final class ScheduleGroup extends Group {
                         .addAll(Json.createObjectBuilder(JsonText.list("jobs", JobStatus.COLUMNS, status.jobs())))
                         .build()));
             } else if (status.jobs().isEmpty()) {
-                // Print only the last runs. An older node reports the last runs, but no jobs.
+                // Stored data may contain last runs without a record of their job.
                 shell().print(SectionTable.lines(Section.SCHEDULES, all, usesColors()));
             } else {
                 shell().print(SectionTable.lines(Section.JOBS, status.jobs(), usesColors()));
@@ -98,7 +97,6 @@ public final class ScheduleGroup extends Group {
 
         @Override
         protected int show(ClusterStatus status, Optional<Server> server) {
-            ServerVersions.requireJobOperations(status);
             if (status.jobs().stream().noneMatch(job -> job.name().equals(name))) {
                 throw new CommandFailed(
                         Exit.FAILED, "there is no job \"" + name + "\"; list all with awa schedule list");
@@ -130,7 +128,6 @@ public final class ScheduleGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
-            ServerVersions.requireJobOperations(server.status());
             return server.jobs().change(id, operation, name, timeout);
         }
 

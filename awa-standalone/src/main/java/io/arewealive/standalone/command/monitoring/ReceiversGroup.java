@@ -5,7 +5,6 @@ import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.HeartbeatAnswer;
 import io.arewealive.standalone.client.ServerCommand;
-import io.arewealive.standalone.client.ServerVersions;
 import jakarta.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +48,6 @@ public final class ReceiversGroup extends Group {
 
         @Override
         protected int execute(Server server) {
-            ServerVersions.requireReceivers(server.status());
             var command = Json.createObjectBuilder().add("action", "test").add("group", name);
             return HeartbeatAnswer.of(
                             server,

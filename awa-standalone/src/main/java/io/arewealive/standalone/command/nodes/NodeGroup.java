@@ -13,7 +13,6 @@ import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.client.WriteCommand;
-import io.arewealive.standalone.command.failover.KnownPackages;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.RecordJson;
 import io.arewealive.text.TextTable;
@@ -154,9 +153,6 @@ public final class NodeGroup extends Group {
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
             var found = find(server, node);
-            if (name != null) {
-                KnownPackages.warnOfRename(shell(), server, found.name(), name);
-            }
             return unpin
                     ? server.nodes().unpin(id, found.id(), timeout)
                     : server.nodes().update(id, found.id(), change(), timeout);

@@ -10,7 +10,6 @@ import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Seconds;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
-import io.arewealive.standalone.client.ServerVersions;
 import io.arewealive.standalone.client.ServersKeys;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
@@ -64,7 +63,6 @@ public final class JoinTokenGroup extends Group {
 
     private static Invitation create(Server server, Duration lifetime) {
         ClusterStatus status = server.status();
-        ServerVersions.requireJoinTokens(status);
         NodeStatus self = status.nodes().stream()
                 .filter(node -> node.id().equals(status.viewerId()))
                 .findFirst()

@@ -10,7 +10,6 @@ import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.HeartbeatAnswer;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.client.ServerOptions;
-import io.arewealive.standalone.client.ServerVersions;
 import io.arewealive.standalone.client.ServersKeys;
 import java.security.cert.CertificateEncodingException;
 import java.util.Base64;
@@ -84,7 +83,6 @@ public final class KeysGroup extends Group {
 
         @Override
         protected int execute(Server server) {
-            ServerVersions.requireKeyRenewal(server.status());
             return HeartbeatAnswer.of(server, "{\"level\":\"keys\",\"command\":{\"action\":\"renew\"}}")
                     .show(shell(), printing());
         }

@@ -27,16 +27,14 @@ public final class ProtocolVersions {
                 .orElseGet(() -> context.state().protocol(id));
     }
 
-    /**
-     * Returns true if a node is known to run a protocol version older than the given version.
-     *
-     * <p>The log cannot tell a node that runs {@link Protocol#FIRST} from a node whose version is not recorded yet. A
-     * node is therefore known to run {@code FIRST} only if it has reported that version itself.
-     */
+    /** Returns true if a node has reported its protocol version, or the replicated state records one. */
+    public boolean isKnown(NodeId id) {
+        return of(id) > Protocol.FIRST;
+    }
+
+    /** Returns true if a node is known to run a protocol version older than the given version. */
     public boolean isKnownToLack(NodeId id, int version) {
-        int known = of(id);
-        return known < version
-                && (known > Protocol.FIRST || context.peers().factsOf(id).isPresent());
+        return isKnown(id) && of(id) < version;
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine.formation;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.LogAnswer;
 import io.arewealive.core.consensus.discovery.LogDownload;
@@ -115,15 +114,9 @@ final class LogTakeover {
                         FencingTokens.termAt(context.wallMillis())));
     }
 
-    /**
-     * Returns true if a new log in the database may be compressed. The version check iterates over all nodes, so it
-     * runs only on a leader that is about to create the log.
-     */
+    /** Returns true if this node is about to create a log in the database, and may compress it. */
     private boolean mayCompress() {
-        return !hasSeenPlainLog
-                && !context.raft().database().hasLog()
-                && context.isLeader()
-                && context.versions().incompatibility(Protocol.COMPRESSED_LOG).isEmpty();
+        return !hasSeenPlainLog && !context.raft().database().hasLog() && context.isLeader();
     }
 
     private boolean mayTakeOver() {

@@ -56,6 +56,10 @@ public final class RefusedPeers {
             return RefusalCause.of(why) == RefusalCause.ANOTHER_USER;
         }
 
+        private boolean isAboutVersion() {
+            return RefusalCause.of(why) == RefusalCause.OLD_VERSION;
+        }
+
         private boolean isAboutMissingKeys() {
             return RefusalCause.of(why) == RefusalCause.NO_KEYS;
         }
@@ -65,6 +69,9 @@ public final class RefusedPeers {
             if (isAboutMissingKeys()) {
                 return "set awa.security.keystore on this node to the keys of its cluster" + note
                         + ", or identify the sender";
+            }
+            if (isAboutVersion()) {
+                return "stop all nodes that run the older version, and upgrade them; their data remains readable";
             }
             if (isAboutUser()) {
                 return "if it is a node of this cluster, run all nodes as one user, or give them keys"
@@ -145,11 +152,14 @@ public final class RefusedPeers {
 
     /**
      * Returns the problem for an isolated node if it refuses a peer, or a peer refuses it, because of different keys,
-     * cluster names or users.
+     * cluster names, users or versions.
      */
     Optional<Problem> mismatch(Wording wording) {
         return byCause.values().stream()
-                .filter(refusal -> refusal.isAboutKeys() || refusal.isAboutName() || refusal.isAboutUser())
+                .filter(refusal -> refusal.isAboutKeys()
+                        || refusal.isAboutName()
+                        || refusal.isAboutUser()
+                        || refusal.isAboutVersion())
                 .map(refusal -> new Problem(
                         ProblemCode.NODE_ISOLATED,
                         Severity.WARNING,

@@ -2,7 +2,6 @@ package io.arewealive.core.consensus.machine.leases;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.CommandResult;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
@@ -114,21 +113,12 @@ public final class LeaseKeepAlives implements MachinePart {
                 && pending.size() < MAX_PENDING
                 && context.nanos() - busyNanos >= request.timeoutNanos()
                 && request.timeoutNanos() >= MIN_TIMEOUT_HEARTBEATS * heartbeatNanos()
-                && request.command().renewedLeases().stream().allMatch(this::wasLoggedRecently)
-                && isSupported();
+                && request.command().renewedLeases().stream().allMatch(this::wasLoggedRecently);
     }
 
     private boolean wasLoggedRecently(Long lease) {
         Long logged = loggedNanos.get(lease);
         return logged != null && context.nanos() - logged < MAX_UNLOGGED_NANOS;
-    }
-
-    /**
-     * Returns true if all nodes support keep-alives. Any node may become the leader, and must then know that the log
-     * does not contain all renewals.
-     */
-    private boolean isSupported() {
-        return context.versions().incompatibility(Protocol.KEEP_ALIVES).isEmpty();
     }
 
     private void writeToLog(Renewal renewal) {

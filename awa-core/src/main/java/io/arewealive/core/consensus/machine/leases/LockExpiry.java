@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine.leases;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.KvState.Term;
 import io.arewealive.core.consensus.machine.context.MachineContext;
@@ -143,10 +142,6 @@ final class LockExpiry {
         Term term = lock.term();
         long knownMillis = (context.nanos() - lock.learned().nanos()) / 1_000_000;
         Optional<Long> stored = findEnd(key, term);
-        if (stored.isEmpty()
-                && context.versions().incompatibility(Protocol.LOCK_ENDS).isPresent()) {
-            return MAX_WAIT_MILLIS;
-        }
         if (stored.isEmpty()) {
             long end = Math.max(0, clocks.latestMillis() + term.millis() - knownMillis + ROUNDING_MILLIS);
             submit.accept(

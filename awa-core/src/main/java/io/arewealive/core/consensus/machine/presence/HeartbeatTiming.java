@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine.presence;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.StepClock;
 import io.arewealive.core.consensus.step.NodeFacts;
@@ -26,18 +25,9 @@ final class HeartbeatTiming {
 
     /** Returns the interval between the heartbeats of this node. */
     long intervalNanos() {
-        return isObserverOfLargeCluster(context.self()) && context.member().isCaughtUp() && doReceiversAllowForIt()
+        return isObserverOfLargeCluster(context.self()) && context.member().isCaughtUp()
                 ? 2 * beatNanos()
                 : beatNanos();
-    }
-
-    private boolean doReceiversAllowForIt() {
-        for (NodeId node : context.topology().heartbeatReceivers()) {
-            if (context.versions().isKnownToLack(node, Protocol.SLOW_HEARTBEATS)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Returns how much longer than {@code suspect} a node may be silent, given the facts that it has just sent. */

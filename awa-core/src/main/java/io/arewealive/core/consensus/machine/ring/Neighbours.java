@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.machine.ring;
 
 import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.liveness.Transition;
@@ -133,7 +132,6 @@ final class Neighbours {
                     || context.isPresumedRunning(peer)
                     || isCountedByLeader(peer)) {
                 running += usesTable ? 1 : 0;
-                needsAll |= context.versions().isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
             }
         }
         context.topology().sizeDetermined(running > context.tuning().sizes().fullMesh() && !needsAll);

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine.ring;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.core.consensus.step.MonitoringMessage.Relay;
@@ -145,7 +144,7 @@ public final class ObservationRelay {
         List<NodeId> receivers = neighbours.online();
         informedNeighbours.retainAll(receivers);
         for (NodeId neighbour : receivers) {
-            if (context.versions().of(neighbour) >= Protocol.NEIGHBOURS && informedNeighbours.add(neighbour)) {
+            if (context.versions().isKnown(neighbour) && informedNeighbours.add(neighbour)) {
                 context.send(neighbour, new Relay(allObservations(), true));
             } else if (!unsent.isEmpty()) {
                 context.send(neighbour, new Relay(List.copyOf(unsent.values()), false));

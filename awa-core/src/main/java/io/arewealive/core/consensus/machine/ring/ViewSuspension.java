@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine.ring;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.StepClock;
 import io.arewealive.core.consensus.nodetable.TableView;
@@ -97,26 +96,15 @@ final class ViewSuspension {
                         .isPresent();
     }
 
+    /** Counts only the nodes that a leader has heard from, which are the nodes with a recorded protocol version. */
     private boolean canDoWithoutView(List<Node> nodes) {
-        int capable = 0;
+        int heard = 0;
         for (Node node : nodes) {
-            if (context.state().protocol(node.id()) >= Protocol.NO_VIEW) {
-                capable++;
-            } else if (context.isOnlineInLog(node.id()) && needsView(node.id())) {
-                return false;
+            if (context.state().hasRecordedProtocol(node.id())) {
+                heard++;
             }
         }
-        return capable > context.tuning().sizes().view() && !context.discovery().monitorsAllNodes();
-    }
-
-    /**
-     * Returns true if another node is known to run a version that needs the view. A version recorded in the log takes
-     * precedence, because the facts of a distant node may date from before its last restart.
-     */
-    private boolean needsView(NodeId node) {
-        return !node.equals(context.self())
-                && (context.state().hasRecordedProtocol(node)
-                        || context.versions().isKnownToLack(node, Protocol.NO_VIEW));
+        return heard > context.tuning().sizes().view() && !context.discovery().monitorsAllNodes();
     }
 
     private Map<NodeId, String> addressesOf(List<Node> nodes) {

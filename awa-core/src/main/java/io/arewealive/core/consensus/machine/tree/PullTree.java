@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine.tree;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.machine.context.LocalMember;
 import io.arewealive.core.consensus.machine.context.MachineContext;
@@ -148,7 +147,7 @@ public final class PullTree {
     }
 
     private boolean canServe(NodeId node) {
-        return context.isOnlineInLog(node) && context.state().protocol(node) >= Protocol.IDLE_PULLS;
+        return context.isOnlineInLog(node) && context.state().hasRecordedProtocol(node);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.machine.tree;
 
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.raft.RaftMessage;
@@ -73,7 +72,7 @@ public final class TreeRouting {
         boolean hasTree = context.topology().isViewSuspended()
                 && !context.topology().preferredUpstreams().isEmpty();
         return upstream.filter(node -> hasTree
-                && context.versions().of(node) >= Protocol.NO_VIEW
+                && context.versions().isKnown(node)
                 && !context.raft().leader().equals(Optional.of(node)));
     }
 

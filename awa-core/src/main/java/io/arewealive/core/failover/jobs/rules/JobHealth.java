@@ -81,7 +81,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
                     dependsOnEnd ? Optional.empty() : next,
                     hang.or(() -> unresolvedFailure().map(Failure::text)));
         }
-        if (snapshot.nodesOf(entry).isEmpty() && snapshot.earlierVersions().isEmpty()) {
+        if (snapshot.nodesOf(entry).isEmpty()) {
             return status(JobState.UNREGISTERED, Optional.empty(), problem);
         }
         if (missed.isPresent() && entry.job().isPresent() && !queues.advances(entry)) {

@@ -34,11 +34,9 @@ public record JobSnapshot(
     /**
      * A node as this node observes it.
      *
-     * @param isEarlierVersion whether the node has an older AWA version, which runs jobs without reading or writing
-     *     their {@link StoredJob}
      * @param isAvoided whether the node leaves runs to other nodes because of its health
      */
-    public record Member(String name, NodeState state, boolean isEarlierVersion, boolean isAvoided) {}
+    public record Member(String name, NodeState state, boolean isAvoided) {}
 
     /** Returns true if the two snapshots differ at most in their jobs. */
     boolean hasSameCluster(JobSnapshot other) {
@@ -81,19 +79,9 @@ public record JobSnapshot(
 
     /** Returns the names of the nodes that have this job and have not left. */
     public List<String> nodesOf(JobEntry entry) {
-        return names(entry.jobOrDefault().nodes().stream().flatMap(node -> Stream.ofNullable(nodes.get(node))));
-    }
-
-    /**
-     * Returns the names of the nodes with an older AWA version that have not left. These nodes may have any job,
-     * because they do not record their jobs.
-     */
-    public List<String> earlierVersions() {
-        return names(nodes.values().stream().filter(Member::isEarlierVersion));
-    }
-
-    private static List<String> names(Stream<Member> members) {
-        return members.filter(each -> each.state() != NodeState.LEFT)
+        return entry.jobOrDefault().nodes().stream()
+                .flatMap(node -> Stream.ofNullable(nodes.get(node)))
+                .filter(each -> each.state() != NodeState.LEFT)
                 .map(Member::name)
                 .sorted()
                 .toList();

@@ -68,9 +68,9 @@ final class StoredRuns {
                 PersistentMap.<Supplier<JobEntry>>empty().with(jobs, name -> Optional.of(() -> JobEntry.absent(name))),
                 Map.of(
                         SELF,
-                        new JobSnapshot.Member("self", NodeState.ONLINE, false, false),
+                        new JobSnapshot.Member("self", NodeState.ONLINE, false),
                         OTHER,
-                        new JobSnapshot.Member("other", other, false, false)),
+                        new JobSnapshot.Member("other", other, false)),
                 Instant.MIN);
     }
 
