@@ -52,9 +52,6 @@ import javax.sql.DataSource;
  */
 public final class AwaBuilder {
 
-    /** The former name of {@code awa.tie-breaker}, under which applications override the setting or look it up. */
-    private static final String FORMER_TIE_BREAKER = "awa.witness";
-
     /** The base type of Commons Configuration, by name because this module has no dependencies. */
     private static final String CONFIGURATION = "org.apache.commons.configuration2.ImmutableConfiguration";
 
@@ -162,14 +159,12 @@ public final class AwaBuilder {
      * decides which node continues, which prevents a split brain. It uses the table {@code awa_witness}.
      */
     public AwaBuilder tieBreaker(DataSource database) {
-        // Applications look the data source up under either name.
-        dataSources.put("awa.tie-breaker", Objects.requireNonNull(database, "database"));
-        return use(database, FORMER_TIE_BREAKER, "datasource");
+        return use(database, "awa.tie-breaker", "datasource");
     }
 
     /** Like {@link #tieBreaker(DataSource)}, but uses an existing directory that both nodes mount. */
     public AwaBuilder tieBreaker(Path directory) {
-        return set(FORMER_TIE_BREAKER, "file:" + directory);
+        return set("awa.tie-breaker", "file:" + directory);
     }
 
     /** Makes this node a witness, which votes but runs no work. */

@@ -37,21 +37,6 @@ final class CronDays {
                 .and(anyOf(weekday.equals("?") ? "*" : weekday, CronDays::springWeekday));
     }
 
-    /**
-     * Returns true if earlier AWA versions chose different days for these fields than Spring's rules do. Those versions
-     * counted weekdays from Sunday, and ignored relative days in lists.
-     */
-    static boolean haveChanged(String day, String weekday) {
-        Predicate<LocalDate> before =
-                anyOf(weekday, part -> part.matches(".*[L#?].*") ? springWeekday(part) : weekdaysFromSunday(part));
-        Predicate<LocalDate> now = anyOf(weekday, CronDays::springWeekday);
-        return (day.contains(",") && day.matches(".*[LW].*"))
-                || CronField.DAY.wrapsAround(day)
-                || LocalDate.EPOCH
-                        .datesUntil(LocalDate.EPOCH.plusMonths(1))
-                        .anyMatch(date -> before.test(date) != now.test(date));
-    }
-
     private static Predicate<LocalDate> anyOf(String list, Function<String, Predicate<LocalDate>> parser) {
         return Stream.of(list.split(",", -1))
                 .distinct()
@@ -87,8 +72,8 @@ final class CronDays {
     }
 
     /**
-     * Parses one element of Spring's weekday field. Spring's week begins on Monday, but Sunday can begin a range. For
-     * compatibility with earlier AWA versions, two forms that are not valid in Spring are also accepted: {@code ?} as a
+     * Parses one element of Spring's weekday field. Spring's week begins on Monday, but Sunday can begin a range. Because
+     * stored jobs may contain them, two forms that are not valid in Spring are also accepted: {@code ?} as a
      * list element, and {@code L} without a preceding weekday.
      */
     private static Predicate<LocalDate> springWeekday(String part) {

@@ -25,7 +25,6 @@ final class CronExpression {
      */
     private static final int MAX_YEARS = 40;
 
-    private final String[] fields;
     private final boolean isCrontab;
     private final BitSet seconds;
     private final BitSet minutes;
@@ -40,7 +39,7 @@ final class CronExpression {
             throw new IllegalArgumentException("it has " + count + (count == 1 ? " field" : " fields"));
         }
         isCrontab = count == 5;
-        fields = (isCrontab ? "0 " + text : text).split("\\s+", -1);
+        String[] fields = (isCrontab ? "0 " + text : text).split("\\s+", -1);
         seconds = CronField.SECOND.parse(fields[0]);
         minutes = CronField.MINUTE.parse(fields[1]);
         hours = CronField.HOUR.parse(fields[2]);
@@ -81,10 +80,6 @@ final class CronExpression {
      */
     boolean keepsInterval() {
         return keepsInterval;
-    }
-
-    boolean hasChangedDays() {
-        return !isCrontab && (CronDays.haveChanged(fields[3], fields[5]) || CronField.MONTH.wrapsAround(fields[4]));
     }
 
     /** Returns the first matching time at or after {@code from}, which must be a whole second. */

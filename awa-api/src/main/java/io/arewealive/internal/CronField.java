@@ -5,7 +5,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The fields of a cron expression, and their values, ranges and steps. */
 enum CronField {
@@ -18,8 +17,8 @@ enum CronField {
     WEEKDAY(0, 7, "MON TUE WED THU FRI SAT SUN");
 
     /**
-     * Matches a value or range with an optional step. Additional steps and trailing hyphens are ignored, for
-     * compatibility with earlier AWA versions.
+     * Matches a value or range with an optional step. Additional steps and trailing hyphens are ignored, because stored
+     * jobs may contain them.
      */
     private static final Pattern RANGE =
             Pattern.compile("(?:\\*|(?=/)|([+\\w]+)(?:-([+\\w]+))?)(?:/(\\+?\\d{1,9})(?:/.*)?)?-*");
@@ -57,14 +56,6 @@ enum CronField {
             }
         }
         return values;
-    }
-
-    boolean wrapsAround(String list) {
-        return Stream.of(list.split(",", -1))
-                .filter(part -> !part.startsWith("L"))
-                .map(RANGE::matcher)
-                .anyMatch(range ->
-                        range.matches() && range.group(2) != null && value(range.group(1)) > value(range.group(2)));
     }
 
     int value(String word) {

@@ -20,11 +20,6 @@ record CronTimes(String text, CronExpression expression, ZoneId zone) implements
         return expression.keepsInterval() ? atAnyOffset(from) : oncePerLocalTime(from);
     }
 
-    @Override
-    public boolean hasChangedDays() {
-        return expression.hasChangedDays();
-    }
-
     /**
      * Returns the next match of an expression that describes an interval, such as every 15 minutes. At a clock change,
      * the times in a repeated hour match twice, and the times in a skipped hour do not match. If every matching time

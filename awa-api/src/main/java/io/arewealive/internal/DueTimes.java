@@ -21,11 +21,6 @@ public sealed interface DueTimes permits CronTimes, IntervalTimes {
         return false;
     }
 
-    /** Returns true if earlier AWA versions chose different days for this schedule. */
-    default boolean hasChangedDays() {
-        return false;
-    }
-
     /**
      * Returns the due times of a schedule.
      *

@@ -1,7 +1,7 @@
 package io.arewealive.internal;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -146,23 +146,8 @@ class DueTimesTest {
                 "0 0 0 3L * *",
                 "0 0 0 * * 1,?"
             })
-    void acceptsUnusualExpressionsOfEarlierVersions(String cron) {
-        assertFalse(times(Schedule.cron(cron, BERLIN)).hasChangedDays());
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "0 0 2 15,L * * | true",
-                "0 0 2 * * */2 | true",
-                "0 0 2 28-3 * * | true",
-                "0 2 * * */2 | false",
-                "0 0 2 ? * SUN-TUE | false",
-                "0 0 2 L-2 * */1 | false"
-            })
-    void knowsWhetherEarlierVersionsChoseOtherDays(String cron, boolean hasChanged) {
-        assertEquals(hasChanged, times(Schedule.cron(cron, BERLIN)).hasChangedDays());
+    void acceptsUnusualExpressionsOfStoredJobs(String cron) {
+        assertDoesNotThrow(() -> times(Schedule.cron(cron, BERLIN)));
     }
 
     @ParameterizedTest

@@ -82,7 +82,7 @@ class NodeCommandsTest extends CommandTestBase {
         when(awa.servers.nodes.add(eq(ID), any(), any(), anyInt(), any()))
                 .thenReturn(new Outcome.Done(ID, 18, true, 2));
 
-        var run = awa.run("node", "add", "db-2", "10.0.0.2", "7800", "--command-id", ID.toString());
+        var run = awa.run("node", "add", "db-2", "10.0.0.2", "7800", "--id", ID.toString());
 
         assertEquals("already done, version 18\n", run.out());
     }

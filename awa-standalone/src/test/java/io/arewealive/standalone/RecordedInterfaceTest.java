@@ -84,7 +84,7 @@ class RecordedInterfaceTest {
     void keepsSettingsAndDefaults() throws IOException {
         RecordedInterface.check(
                 "settings",
-                Catalogue.withFormerNames()
+                Catalogue.all().stream()
                         .map(each -> each.name() + "=" + each.defaultText().orElse(""))
                         .collect(Collectors.toCollection(TreeSet::new)));
     }

@@ -47,12 +47,12 @@ class SavedFilesTest {
         form.write(home.resolve("checks.json"), """
                 {
                   "größe": { "type": "disk",
-                             "least": "10%" }
+                             "min": "10%" }
                 }
                 """);
 
         assertEquals(
-                "{\"größe\":{\"type\":\"disk\",\"least\":\"10%\"}}",
+                "{\"größe\":{\"type\":\"disk\",\"min\":\"10%\"}}",
                 CheckDefinition.object(CheckFile.read(shell(), "checks.json")).toString());
     }
 

@@ -23,6 +23,7 @@ import io.arewealive.core.records.StoredRecord;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ServiceCommands;
 import io.arewealive.core.settings.ServiceSettings;
+import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.Service;
@@ -95,7 +96,7 @@ final class ServiceDefinitions implements DefinitionSource {
             List<ServiceDefinition> now = new ArrayList<>();
             latest.forEach((name, definition) -> definition.record().ifPresent(settings -> {
                 try {
-                    now.add(service(ServiceSettings.forAllNodes(name, settings)));
+                    now.add(service(ServiceSettings.forAllNodes(name, FormerNames.withCurrentParts(settings))));
                 } catch (IllegalArgumentException e) {
                     // Skip it: the definition was written by another version, or this node does not support the probe.
                 } catch (Throwable e) { // thrown by the probe's provider

@@ -30,7 +30,7 @@ public final class ClusterSettings {
     public static Optional<String> refusal(Map<String, String> current, String key, String value) {
         Optional<KeySpec<?>> spec = Catalogue.find(key);
         if (spec.isEmpty()) {
-            String message = "is not known; the nearest setting is " + Catalogue.nearest(key);
+            String message = Catalogue.describeUnknown(key);
             return Optional.of(new ConfigProblem(key, Origins.CLUSTER, message).toString());
         }
         if (!spec.get().clusterWide()) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.settings;
 
-import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.part.PartSettings;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +18,10 @@ public final class ProbeAdvice {
     /** Returns the warnings for a probe of the given type, indexed by setting name. */
     public static Map<String, String> of(String type, PartSettings settings) {
         Map<String, String> warnings = new TreeMap<>();
-        for (String part : List.of("min", FormerNames.formerPart("min"))) {
-            settings.find(part)
-                    .filter(text -> OF_BYTES.contains(type) && text.matches("0*([1-9]\\d?|100)"))
-                    .ifPresent(text -> warnings.put(
-                            part, text + " means " + text + " bytes; for a percentage, write " + text + "%"));
-        }
+        settings.find("min")
+                .filter(text -> OF_BYTES.contains(type) && text.matches("0*([1-9]\\d?|100)"))
+                .ifPresent(text ->
+                        warnings.put("min", text + " means " + text + " bytes; for a percentage, write " + text + "%"));
         return warnings;
     }
 

@@ -96,8 +96,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         said.forEach((part, text) -> {
             String key = ServiceKeys.SERVICES + name + "." + part;
             KeySpec<?> spec = Catalogue.find(key)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            key + " is not known; the nearest setting is " + Catalogue.nearest(key)));
+                    .orElseThrow(() -> new IllegalArgumentException(key + " " + Catalogue.describeUnknown(key)));
             if (ServiceKeys.NODE_LOCAL.contains(spec)) {
                 throw new IllegalArgumentException(
                         key + " can be set only in the configuration of a node, not in the replicated store");
@@ -138,14 +137,14 @@ public record ServiceSettings(String family, String name, Map<String, String> se
 
     /**
      * Returns a checksum of the settings, excluding secrets and node-local settings. All AWA versions compute the same
-     * checksum.
+     * checksum, so a renamed setting is included under its former name.
      */
     public String fingerprint() {
         var sum = new CRC32();
         Map<String, String> parts = new TreeMap<>();
         settings.forEach((part, text) -> parts.put(FormerNames.formerPart(part), text));
         parts.forEach((part, text) -> {
-            String key = prefix() + part;
+            String key = prefix() + FormerNames.currentPart(part);
             boolean isShared = Catalogue.find(key)
                     .filter(spec -> !spec.secret() && !ServiceKeys.NODE_LOCAL.contains(spec))
                     .isPresent();

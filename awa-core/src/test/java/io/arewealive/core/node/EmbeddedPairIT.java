@@ -55,7 +55,7 @@ class EmbeddedPairIT {
                 .tieBreaker(database)
                 .start()) {
             assertTrue(awa.settings().effective().stream()
-                    .anyMatch(setting -> setting.key().equals("awa.witness")
+                    .anyMatch(setting -> setting.key().equals("awa.tie-breaker")
                             && setting.value().equals("datasource")));
         }
     }

@@ -166,16 +166,6 @@ class FilesOfSettingsTest {
                 fixture.onlyProblem().message());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"awa.connect.timeout", "awa.status.timeout"})
-    void warnsOfSettingOfFormerVersion(String key) {
-        fixture.file("awa.properties", key + "=2s");
-
-        assertEquals(
-                key + " (awa.properties:1): no longer has any effect; remove it",
-                fixture.load().warnings().get(0).toString());
-    }
-
     @Test
     void rejectsFileInOtherCharset() throws IOException {
         Files.write(fixture.home().resolve("awa.properties"), "awa.data=größe".getBytes(StandardCharsets.ISO_8859_1));

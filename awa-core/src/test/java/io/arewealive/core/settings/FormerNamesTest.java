@@ -1,13 +1,12 @@
 package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.config.ConfigProblem;
-import io.arewealive.config.Setting;
+import io.arewealive.core.fleet.check.CheckDefinition;
+import io.arewealive.core.settings.keys.FormerNames;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,94 +15,61 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FormerNamesTest {
-    private static final String TIE_BREAKER = "awa.tie-breaker";
 
     @TempDir
     Path directory;
 
     @ParameterizedTest
     @CsvSource({
-        "awa.witness, awa.witness",
-        "AWA_WITNESS, awa.witness",
-        "awa.tie-breaker, awa.tie-breaker",
-        "AWA_TIE_BREAKER, awa.tie-breaker"
+        "awa.witness, awa.tie-breaker",
+        "AWA_WITNESS, awa.tie-breaker",
+        "awa.witness.user, awa.tie-breaker.user",
+        "awa.drivers.a.kind, awa.hooks.a.kind",
+        "awa.instances.b.ip, awa.machines.b.ip",
+        "awa.services.c.least, awa.services.c.min",
+        "awa.services.c.most, awa.services.c.max"
     })
-    void bothNamesFindASettingThatIsListedAsItWasWritten(String written, String listed) {
-        AwaConfig config = new ConfigFixture(directory)
-                .file("awa.properties", written + "=file:/shared")
-                .load();
+    void formerNameInAFileIsAnErrorThatNamesTheCurrentOne(String former, String current) {
+        ConfigProblem problem = new ConfigFixture(directory)
+                .file("awa.properties", former + "=x")
+                .onlyProblem();
 
-        assertEquals(Optional.of("file:/shared"), config.setting(TIE_BREAKER));
-        assertEquals(Optional.of("file:/shared"), config.setting("awa.witness"));
-        assertEquals(
-                List.of(listed),
-                config.settings().stream()
-                        .filter(each -> each.value().equals("file:/shared"))
-                        .map(Setting::key)
-                        .toList());
-        assertEquals(List.of(), config.warnings());
+        assertEquals("has been renamed to " + current + "; use the new name", problem.message());
     }
 
     @Test
-    void formerNameInALaterSourceOverridesTheCurrentOne() {
-        AwaConfig config = new ConfigFixture(directory)
-                .file("awa.properties", TIE_BREAKER + "=file:/a")
-                .variable("AWA_WITNESS", "file:/b")
-                .load();
-
-        assertEquals(Optional.of("file:/b"), config.setting(TIE_BREAKER));
-    }
-
-    @Test
-    void currentNameWinsWithinOneSource() {
-        AwaConfig config = new ConfigFixture(directory)
-                .file("awa.properties", TIE_BREAKER + "=file:/a", "awa.witness=file:/b")
-                .load();
-
-        assertEquals(Optional.of("file:/a"), config.setting(TIE_BREAKER));
-        assertEquals(
-                List.of("awa.witness"),
-                config.warnings().stream().map(ConfigProblem::key).toList());
-    }
-
-    @Test
-    void secretStaysMaskedUnderItsFormerName() {
-        AwaConfig config = new ConfigFixture(directory)
-                .option("awa.witness", "jdbc:postgresql://127.0.0.1/a")
+    void formerVariableIsAnErrorThatNamesTheCurrentOne() {
+        ConfigProblem problem = new ConfigFixture(directory)
                 .variable("AWA_WITNESS_PASSWORD", "not-for-logs")
-                .load();
+                .onlyProblem();
 
-        assertEquals(Optional.of("not-for-logs"), config.setting("awa.tie-breaker.password"));
-        assertFalse(config.settings().toString().contains("not-for-logs"));
+        assertEquals("AWA_WITNESS_PASSWORD", problem.key());
+        assertEquals("has been renamed to AWA_TIE_BREAKER_PASSWORD; use the new name", problem.message());
     }
 
     @Test
-    void familiesMayMixBothNames() {
-        AwaConfig config = new ConfigFixture(directory)
-                .file(
-                        "awa.properties",
-                        "awa.drivers.a.kind=script",
-                        "awa.hooks.a.start=true",
-                        "awa.drivers.a.stop=${awa.drivers.a.start}",
-                        "awa.instances.b.ip=127.0.0.1")
-                .load();
-
-        assertEquals(Optional.of("true"), config.setting("awa.hooks.a.stop"));
-        assertEquals(
-                List.of("b"),
-                ServiceSettings.instances(config).stream()
-                        .map(ServiceSettings::name)
-                        .toList());
-    }
-
-    @Test
-    void probeRefusesBothNamesOfALimit() {
-        var both = new ServiceSettings("a", Map.of("probe", "disk", "min", "5%", "least", "6%"));
+    void formerNameOfALimitIsReadOnlyFromAStoredService() {
+        Map<String, String> former = Map.of("probe", "disk", "least", "5%");
 
         assertEquals(
-                "least is the former name of min; remove one of them",
-                assertThrows(IllegalArgumentException.class, () -> both.probe(ServiceSettings.probeProviders()))
+                "awa.services.a.least has been renamed to awa.services.a.min; use the new name",
+                assertThrows(IllegalArgumentException.class, () -> ServiceSettings.forAllNodes("a", former))
                         .getMessage());
+        assertEquals(
+                Optional.of("5%"),
+                ServiceSettings.forAllNodes("a", FormerNames.withCurrentParts(former))
+                        .find("min"));
+    }
+
+    @Test
+    void formerNameOfALimitIsReadOnlyFromAStoredCheck() {
+        String former = "{\"a\": {\"type\": \"load\", \"most\": 3}}";
+
+        assertEquals(
+                "check a: most has been renamed to max; use the new name",
+                assertThrows(IllegalArgumentException.class, () -> CheckDefinition.readNew(former))
+                        .getMessage());
+        assertEquals(Optional.of("3"), CheckDefinition.read(former).get(0).find("max"));
     }
 
     /** Otherwise a cluster would report different settings during an upgrade. */

@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class CommandIdOption {
 
     @Option(
-            names = {"--id", "--command-id"},
+            names = "--id",
             paramLabel = "ID",
             converter = AnyId.class,
             description = "Command id of an earlier attempt, or from awa changes --new-id. The command is executed at"

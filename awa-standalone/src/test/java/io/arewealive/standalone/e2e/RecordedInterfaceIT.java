@@ -154,7 +154,7 @@ class RecordedInterfaceIT {
         Files.writeString(packages.resolve("web.properties"), "start=true\nstop=true\nstatus=true\n");
         Files.writeString(
                 directory.resolve("checks.json"),
-                "{\"disk\":{\"type\":\"disk\",\"least\":\"1%\"},\"web\":{\"type\":\"tcp\",\"port\":\"9\"}}");
+                "{\"disk\":{\"type\":\"disk\",\"min\":\"1%\"},\"web\":{\"type\":\"tcp\",\"port\":\"9\"}}");
         Files.writeString(directory.resolve("awa.properties"), """
                 awa.packages = packages
                 awa.lease = 1m

@@ -2,7 +2,6 @@ package io.arewealive.junit;
 
 import io.arewealive.Awa;
 import io.arewealive.config.Setting;
-import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -113,7 +112,7 @@ record ClusterView(Map<String, Awa> running, Network network) {
 
     private static String setting(Awa awa, String key) {
         return awa.settings().effective().stream()
-                .filter(setting -> FormerNames.current(setting.key()).equals(key))
+                .filter(setting -> setting.key().equals(key))
                 .map(Setting::value)
                 .findFirst()
                 .orElse("");

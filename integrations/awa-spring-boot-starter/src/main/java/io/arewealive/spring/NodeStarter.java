@@ -30,7 +30,6 @@ final class NodeStarter {
     private static final String DISCOVERY = "awa.discovery";
     private static final String STORE = "awa.store";
     private static final String TIE_BREAKER = "awa.tie-breaker";
-    private static final String FORMER_TIE_BREAKER = "awa.witness";
     private static final String STARTER_DEFAULT = "default of the Spring Boot starter";
 
     private final ConfigurableEnvironment environment;
@@ -151,7 +150,7 @@ final class NodeStarter {
             return builder;
         }
         chooseCluster(builder.failFast(), launch);
-        for (String key : List.of(STORE, TIE_BREAKER, FORMER_TIE_BREAKER)) {
+        for (String key : List.of(STORE, TIE_BREAKER)) {
             if (is(key, "datasource")) {
                 builder.resource(DataSource.class, dataSourceFor(key));
             }
@@ -203,7 +202,7 @@ final class NodeStarter {
             }
         } else if (isOpen && launch != Launch.APPLICATION) {
             settings.keySet()
-                    .removeIf(key -> Stream.of(DISCOVERY, TIE_BREAKER, FORMER_TIE_BREAKER, "awa.bind", "awa.node.host")
+                    .removeIf(key -> Stream.of(DISCOVERY, TIE_BREAKER, "awa.bind", "awa.node.host")
                             .anyMatch(key::startsWith));
         }
     }

@@ -135,7 +135,6 @@ class AutoConfigurationIT {
         "awa.first=OFF, true, none",
         "awa.discovery=Database, true, none",
         "awa.first=true awa.tie-breaker=datasource, false, none",
-        "awa.first=true awa.witness=datasource, false, none",
         "awa.first=true awa.store=datasource, false, datasource"
     })
     void usesDataSourceOnlyForWhatIsConfigured(String properties, boolean discovers, String store) {

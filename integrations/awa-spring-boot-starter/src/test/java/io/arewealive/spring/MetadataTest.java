@@ -3,7 +3,6 @@ package io.arewealive.spring;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.settings.keys.Catalogue;
-import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.core.settings.keys.KeySpec;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
@@ -21,6 +20,7 @@ class MetadataTest {
     private static final Map<String, String> STARTER_DEFAULTS =
             Map.of("awa.cluster", "spring.application.name", "awa.store", "none");
 
+    /** The list includes the former names, so that the starter passes them on and the node rejects them. */
     @Test
     void listsAllSettings() throws IOException {
         check(
@@ -30,7 +30,7 @@ class MetadataTest {
 
     @Test
     void describesAllSettingsOfEmbeddedNodes() throws IOException {
-        Stream<JsonObjectBuilder> settings = Catalogue.withFormerNames()
+        Stream<JsonObjectBuilder> settings = Catalogue.all().stream()
                 .filter(spec -> !spec.usedBy().equals("awa-standalone"))
                 .map(spec -> spec.isFamily() ? family(spec) : single(spec));
         JsonObjectBuilder enabled = property(
@@ -93,7 +93,6 @@ class MetadataTest {
         }
         String keys = Catalogue.all().stream()
                 .map(KeySpec::name)
-                .map(name -> prefix.equals(FormerNames.current(prefix)) ? name : FormerNames.former(name))
                 .filter(name -> name.startsWith(prefix + ".NAME."))
                 .map(name -> name.substring(prefix.length() + 1))
                 .collect(Collectors.joining(", "));
@@ -111,12 +110,7 @@ class MetadataTest {
     }
 
     private static JsonObjectBuilder property(String name, String type, String description) {
-        JsonObjectBuilder property =
-                Json.createObjectBuilder().add("name", name).add("type", type).add("description", description);
-        String current = FormerNames.current(name);
-        return current.equals(name)
-                ? property
-                : property.add("deprecation", Json.createObjectBuilder().add("replacement", current));
+        return Json.createObjectBuilder().add("name", name).add("type", type).add("description", description);
     }
 
     private static void check(String resource, String expected) throws IOException {

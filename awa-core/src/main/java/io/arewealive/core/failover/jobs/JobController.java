@@ -97,14 +97,6 @@ public final class JobController {
     /** Registers a job on this node. */
     public synchronized Registration register(String name, Schedule schedule, JobOptions options, JobTask work) {
         DueTimes times = DueTimes.of(schedule, options);
-        if (times.hasChangedDays()) {
-            LOG.warn(
-                    "node={} job {}: \"{}\" is due on different days than in earlier builds of AWA, because six-field cron expressions now follow Spring's rules;"
-                            + " check that these days are intended (see upgrade-notes.md)",
-                    threads.node(),
-                    name,
-                    times.text());
-        }
         var task = new JobThreads.Task(JobCalls.of(name, options, work), options);
         runs.put(name, task);
         if (!hasCheckedForDebugger) {

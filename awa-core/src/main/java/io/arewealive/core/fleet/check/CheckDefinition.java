@@ -5,6 +5,7 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.settings.ProbeAdvice;
 import io.arewealive.core.settings.ServiceSettings;
+import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.node.Node;
@@ -132,6 +133,25 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         return List.copyOf(definitions.values());
     }
 
+    /**
+     * Reads definitions that a user has just entered. Unlike stored definitions, they must use the current field names.
+     *
+     * @throws IllegalArgumentException if {@link #read(String)} rejects the text, or a field has a former name
+     */
+    public static List<CheckDefinition> readNew(String text) {
+        List<CheckDefinition> definitions = read(text);
+        object(text).forEach((name, check) -> {
+            for (String field : check.asJsonObject().keySet()) {
+                String current = FormerNames.currentPart(field);
+                if (!current.equals(field)) {
+                    throw new IllegalArgumentException(
+                            "check " + name + ": " + field + " " + FormerNames.renamedTo(current));
+                }
+            }
+        });
+        return definitions;
+    }
+
     /** Parses the definitions, and returns only the checks that the given node runs. */
     static List<CheckDefinition> readFor(String node, String text) {
         return read(text).stream().filter(check -> check.nodes().contains(node)).toList();
@@ -204,7 +224,8 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
                         "check " + name + ": " + field + " must be a string or a number, not " + its.getValueType());
             }
         });
-        return new CheckDefinition(name, said);
+        // A stored check is signed, so it keeps the field names with which it was scheduled.
+        return new CheckDefinition(name, FormerNames.withCurrentParts(said));
     }
 
     /**

@@ -158,7 +158,7 @@ public final class CheckService implements AutoCloseable {
      * @throws IllegalArgumentException if they are not; the message lists all problems
      */
     public void requireValid(String checks) {
-        List<CheckDefinition> definitions = CheckDefinition.read(checks);
+        List<CheckDefinition> definitions = CheckDefinition.readNew(checks);
         CheckDefinition.requireValid(definitions, kinds.all());
         definitions.forEach(this::requireKnownTargets);
     }

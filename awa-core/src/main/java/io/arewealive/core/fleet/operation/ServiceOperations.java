@@ -17,7 +17,6 @@ import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.settings.ServiceSettings;
-import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.kv.KvWrite;
@@ -191,8 +190,7 @@ public record ServiceOperations(OperationContext context) {
         } catch (IllegalArgumentException e) {
             throw new RejectedException(String.valueOf(e.getMessage()));
         }
-        Map<String, String> stored = new TreeMap<>(); // use the old setting names, which all versions understand
-        settings.forEach((part, text) -> stored.put(FormerNames.formerPart(part), text));
+        Map<String, String> stored = new TreeMap<>(settings);
         context.require(records -> new Change(
                 new KvWrite.Set(ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(stored), 0)));
     }

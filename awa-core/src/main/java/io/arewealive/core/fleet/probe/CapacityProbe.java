@@ -40,7 +40,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
     private CapacityProbe(PartSettings settings, Source source) {
         this.source = source;
         this.minimum =
-                ProbeLimits.find(settings, "min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
+                settings.find("min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
     }
 
     private static String requireAmount(String minimum) {

@@ -69,7 +69,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
 
         @Override
         public Probe create(PartSettings settings) {
-            double max = ProbeLimits.find(settings, "max", LoadProbe::number).orElse(2.0);
+            double max = settings.find("max", LoadProbe::number).orElse(2.0);
             return new LoadProbe(house -> {
                 if (OperatingSystem.isWindows()) { // Windows has no load average
                     throw new UnsupportedOperationException(OperatingSystem.needsLinux("load probes"));
@@ -128,7 +128,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
 
         @Override
         public Probe create(PartSettings settings) {
-            Duration max = ProbeLimits.find(settings, "max", Units::duration).orElse(Duration.ofSeconds(1));
+            Duration max = settings.find("max", Units::duration).orElse(Duration.ofSeconds(1));
             return new LoadProbe(house -> {
                 double off = offset(house.status().get());
                 return Math.abs(off) <= max.toMillis()
@@ -171,7 +171,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
 
         @Override
         public Probe create(PartSettings settings) {
-            int max = ProbeLimits.find(settings, "max", LoadProbe::percent).orElse(90);
+            int max = settings.find("max", LoadProbe::percent).orElse(90);
             return new LoadProbe(house -> {
                 long[] stuck = ManagementFactory.getThreadMXBean().findDeadlockedThreads();
                 if (stuck != null) {

@@ -36,9 +36,6 @@ public final class Catalogue {
     /** Environment variables of the start script, which are not settings. */
     private static final Set<String> SCRIPT_VARIABLES = Set.of("AWA_HOME", "AWA_JAVA_OPTS", "AWA_CDS");
 
-    /** Settings that earlier versions supported and that this version accepts but ignores. */
-    private static final Set<String> RETIRED = Set.of("awa.connect.timeout", "awa.status.timeout");
-
     private static final int MAX_EDIT_DISTANCE = 2;
 
     /**
@@ -57,15 +54,30 @@ public final class Catalogue {
         return ALL;
     }
 
-    /** Returns all settings, followed by a copy of each renamed setting under its former name. */
+    /**
+     * Returns all settings, followed by a copy of each renamed setting under its former name. Environment variables are
+     * matched against this list, so that a former name causes an error instead of being ignored.
+     */
     public static Stream<KeySpec<?>> withFormerNames() {
         return Stream.concat(ALL.stream(), ALL.stream().flatMap(spec -> spec.formerly().stream()));
     }
 
-    /** Returns the specification of a setting, by its current or former name; empty if it is unknown. */
+    /** Returns the specification of a setting; empty if it is unknown. */
     public static Optional<KeySpec<?>> find(String key) {
-        String current = FormerNames.current(key);
-        return ALL.stream().filter(spec -> spec.covers(current)).findFirst();
+        return ALL.stream().filter(spec -> spec.covers(key)).findFirst();
+    }
+
+    /** Returns the current name of a renamed setting; empty if the key is not the former name of a setting. */
+    public static Optional<String> findReplacement(String key) {
+        return Optional.of(FormerNames.current(key))
+                .filter(current -> !current.equals(key) && find(current).isPresent());
+    }
+
+    /** Returns the error message for an unknown key. The message continues a sentence that begins with the key. */
+    public static String describeUnknown(String key) {
+        return findReplacement(key)
+                .map(FormerNames::renamedTo)
+                .orElseGet(() -> "is not known; the nearest setting is " + nearest(key));
     }
 
     /** Converts a value to the documented notation, which is also the notation that is stored in the log. */
@@ -83,17 +95,12 @@ public final class Catalogue {
         }
         String upper = key.toUpperCase(Locale.ROOT);
         String lower = key.toLowerCase(Locale.ROOT);
-        return keyOfVariable(upper).orElse(find(lower).isPresent() ? lower : key);
+        return keyOfVariable(upper).orElse(find(FormerNames.current(lower)).isPresent() ? lower : key);
     }
 
-    /** Returns true if the key is a setting of an earlier version that this version ignores. */
-    public static boolean isRetired(String key) {
-        return RETIRED.contains(key);
-    }
-
-    /** Returns whether the value of a setting is masked wherever it is shown. */
+    /** Returns whether the value of a setting is masked wherever it is shown, even under a former name. */
     public static boolean isSecret(String key) {
-        return find(key).filter(KeySpec::secret).isPresent();
+        return find(FormerNames.current(key)).filter(KeySpec::secret).isPresent();
     }
 
     /** Returns whether the value of a setting is a comma-separated list. */
@@ -108,10 +115,13 @@ public final class Catalogue {
                 .isPresent();
     }
 
-    /** Returns whether the value of a setting is a shell command, or the arguments or environment of a program. */
+    /**
+     * Returns whether the value of a setting is a shell command, or the arguments or environment of a program. The key
+     * may be a former name, because a node of the previous release lists a setting under the name that was used.
+     */
     public static boolean isPartOfCommand(String key) {
         String current = FormerNames.current(key);
-        return isCommand(key) || ExecKeys.ARGV.covers(current) || DriverKeys.ENVIRONMENT.covers(current);
+        return isCommand(current) || ExecKeys.ARGV.covers(current) || DriverKeys.ENVIRONMENT.covers(current);
     }
 
     /** Returns the key that an environment variable sets. Single settings take precedence over families. */

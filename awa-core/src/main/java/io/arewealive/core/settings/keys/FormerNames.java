@@ -1,11 +1,13 @@
 package io.arewealive.core.settings.keys;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Maps between the former and current names of renamed settings. A former name is accepted wherever the current name
- * is.
+ * Maps between the former and current names of renamed settings. A former name is not accepted as input. It is
+ * recognized to tell the user the current name, to read stored data, and to compute the checksums that nodes compare.
  */
 public final class FormerNames {
 
@@ -47,6 +49,32 @@ public final class FormerNames {
                 .map(Renamed::former)
                 .findAny()
                 .orElse(part);
+    }
+
+    /** Returns the stored settings of a service or the stored fields of a check under their current names. */
+    public static Map<String, String> withCurrentParts(Map<String, String> stored) {
+        Map<String, String> parts = new TreeMap<>(stored);
+        for (Renamed each : PARTS) {
+            String text = parts.remove(each.former());
+            if (text != null) {
+                parts.putIfAbsent(each.current(), text);
+            }
+        }
+        return parts;
+    }
+
+    /** Returns the current name of a service setting or check field, or the name itself if it is not a former name. */
+    public static String currentPart(String part) {
+        return PARTS.stream()
+                .filter(each -> each.former().equals(part))
+                .map(Renamed::current)
+                .findAny()
+                .orElse(part);
+    }
+
+    /** Returns the error message for a former name. The message continues a sentence that begins with that name. */
+    public static String renamedTo(String current) {
+        return "has been renamed to " + current + "; use the new name";
     }
 
     private static String rename(String key, Function<Renamed, String> from, Function<Renamed, String> to) {

@@ -134,7 +134,8 @@ public record KeySpec<T>(
         return each >= 'a' && each <= 'z';
     }
 
-    private static String environmentForm(String key) {
+    /** Returns the name of the environment variable for a key. */
+    public static String environmentForm(String key) {
         return key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }
 }

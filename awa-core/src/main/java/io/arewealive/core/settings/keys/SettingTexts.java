@@ -24,7 +24,7 @@ public final class SettingTexts {
     }
 
     public Optional<String> find(String key) {
-        return Optional.ofNullable(byKey.get(FormerNames.current(key))).map(SettingValues.Value::text);
+        return Optional.ofNullable(byKey.get(key)).map(SettingValues.Value::text);
     }
 
     public SettingTexts with(String key, SettingValues.Value value) {
@@ -39,10 +39,7 @@ public final class SettingTexts {
                 .orElse(Origins.DEFAULT);
     }
 
-    /**
-     * Returns all settings for display, ordered by key and with secrets masked. A renamed setting is listed under the
-     * name with which it was set, because users look for that name.
-     */
+    /** Returns all settings for display, ordered by key and with secrets masked. */
     public List<Setting> settings() {
         return byKey.entrySet().stream()
                 .flatMap(entry ->
@@ -78,12 +75,7 @@ public final class SettingTexts {
         boolean mayContainSecret =
                 value.hidden() && spec.type().free(); // for example, a shell command may contain a password from a file
         String shown = spec.secret() || mayContainSecret ? Masking.MASK : Masking.inUrl(value.text());
-        return new Setting(
-                value.hasFormerName() ? FormerNames.former(key) : key,
-                shown,
-                value.origin(),
-                spec.clusterWide(),
-                spec.description());
+        return new Setting(key, shown, value.origin(), spec.clusterWide(), spec.description());
     }
 
     @Override

@@ -24,13 +24,8 @@ public final class SettingValues {
      * @param text the effective text
      * @param origin the file, option or variable that contains the text
      * @param hidden whether the text may be a secret, in which case error messages must not contain it
-     * @param hasFormerName whether the value was set under the former name of its key
      */
-    public record Value(String text, String origin, boolean hidden, boolean hasFormerName) {
-
-        public Value(String text, String origin, boolean hidden) {
-            this(text, origin, hidden, false);
-        }
+    public record Value(String text, String origin, boolean hidden) {
 
         public Value(String text, String origin) {
             this(text, origin, false);

@@ -1,6 +1,7 @@
 package io.arewealive.core.settings.sources;
 
 import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.core.settings.types.ConfigProblems;
 import java.util.Locale;
@@ -36,6 +37,8 @@ final class EnvironmentSettings {
                 key.ifPresent(name -> warnAboutServiceVariable(variable, name));
             } else if (key.isEmpty()) {
                 warnAboutUnknownVariable(variable);
+            } else if (Catalogue.find(key.get()).isEmpty()) {
+                rejectFormerName(variable, key.get(), text);
             } else {
                 texts.put(key.get(), text);
                 origins.put(key.get(), originOfVariable.apply(variable));
@@ -43,6 +46,13 @@ final class EnvironmentSettings {
         });
         texts.values().removeIf(String::isEmpty);
         return SettingsLayer.of(texts, key -> origins.getOrDefault(key, "environment"));
+    }
+
+    private void rejectFormerName(String variable, String key, String text) {
+        if (!text.isEmpty()) {
+            String current = KeySpec.environmentForm(FormerNames.current(key));
+            problems.error(variable, originOfVariable.apply(variable), FormerNames.renamedTo(current));
+        }
     }
 
     private void warnAboutServiceVariable(String variable, String key) {

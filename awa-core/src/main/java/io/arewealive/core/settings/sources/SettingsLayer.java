@@ -1,6 +1,5 @@
 package io.arewealive.core.settings.sources;
 
-import io.arewealive.core.settings.keys.FormerNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The settings of one source.
@@ -65,16 +63,6 @@ record SettingsLayer(
 
     String origin(String key) {
         return origins.apply(key);
-    }
-
-    /**
-     * Returns the name, current or former, under which this source sets a key. The current name wins if the source has
-     * both.
-     */
-    Optional<String> nameOf(String key) {
-        return Stream.of(FormerNames.current(key), FormerNames.former(key))
-                .filter(this::has)
-                .findFirst();
     }
 
     /** Returns whether the source sets the key more than once. */

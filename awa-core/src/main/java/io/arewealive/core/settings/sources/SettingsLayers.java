@@ -197,9 +197,7 @@ public final class SettingsLayers {
 
     private void rejectUnknown(SettingsLayer layer) {
         for (String key : layer.keys()) {
-            if (Catalogue.isRetired(key)) {
-                problems.warn(key, layer.origin(key), "no longer has any effect; remove it");
-            } else if (key.startsWith(Catalogue.PREFIX) && Catalogue.find(key).isEmpty()) {
+            if (key.startsWith(Catalogue.PREFIX) && Catalogue.find(key).isEmpty()) {
                 reject(layer, key);
             } else if (!key.startsWith(Catalogue.PREFIX)) {
                 Catalogue.findMisspelled(key)
@@ -212,10 +210,10 @@ public final class SettingsLayers {
     }
 
     private void reject(SettingsLayer layer, String key) {
-        String advice = key.equals("awa.enabled")
-                ? "it belongs to the Spring Boot starter; to turn AWA off elsewhere, do not start the node"
-                : "the nearest setting is " + Catalogue.nearest(key);
-        problems.error(key, layer.origin(key), "is not known; " + advice);
+        String message = key.equals("awa.enabled")
+                ? "is not known; it belongs to the Spring Boot starter; to turn AWA off elsewhere, do not start the node"
+                : Catalogue.describeUnknown(key);
+        problems.error(key, layer.origin(key), message);
     }
 
     private void rejectRepeated(SettingsLayer layer) {

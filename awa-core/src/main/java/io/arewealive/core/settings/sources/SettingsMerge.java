@@ -1,7 +1,6 @@
 package io.arewealive.core.settings.sources;
 
 import io.arewealive.core.settings.keys.Catalogue;
-import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.core.settings.keys.SettingValues;
 import io.arewealive.core.settings.types.ConfigProblems;
@@ -30,10 +29,7 @@ public final class SettingsMerge {
     /** Returns the values of all known settings that are set. An empty value restores the default. */
     public SettingValues values() {
         Set<String> keys = new TreeSet<>();
-        for (SettingsLayer layer : layers) {
-            layer.keys().forEach(key -> keys.add(FormerNames.current(key)));
-            warnAboutBothNames(layer);
-        }
+        layers.forEach(layer -> keys.addAll(layer.keys()));
         Map<String, SettingValues.Value> texts = new TreeMap<>();
         for (String key : keys) {
             if (Catalogue.find(key).isPresent()) {
@@ -41,28 +37,11 @@ public final class SettingsMerge {
                 resolved(key, origin)
                         .filter(text -> !text.isEmpty())
                         .map(text -> Catalogue.normalize(key, text))
-                        .ifPresent(text -> texts.put(
-                                key, new SettingValues.Value(text, origin, mayBeSecret(key), hasFormerName(key))));
+                        .ifPresent(text -> texts.put(key, new SettingValues.Value(text, origin, mayBeSecret(key))));
             }
         }
         new SecretLeaks(problems).removeLeaks(texts);
         return new SettingValues(texts, problems);
-    }
-
-    private void warnAboutBothNames(SettingsLayer layer) {
-        for (String key : layer.keys()) {
-            layer.nameOf(key)
-                    .filter(current -> !current.equals(key))
-                    .ifPresent(current -> problems.warn(
-                            key,
-                            layer.origin(key),
-                            "is the former name of " + current
-                                    + ", and has no effect because the new name is also set; remove the former name"));
-        }
-    }
-
-    private boolean hasFormerName(String key) {
-        return top(key).filter(layer -> !layer.has(key)).isPresent();
     }
 
     /**
@@ -112,15 +91,15 @@ public final class SettingsMerge {
     }
 
     private Optional<String> raw(String key) {
-        return top(key).flatMap(layer -> layer.nameOf(key).map(layer::raw))
+        return top(key).map(layer -> layer.raw(key))
                 .or(() -> Catalogue.find(key).flatMap(KeySpec::defaultText));
     }
 
     private String origin(String key) {
-        return top(key).flatMap(layer -> layer.nameOf(key).map(layer::origin)).orElse(Origins.DEFAULT);
+        return top(key).map(layer -> layer.origin(key)).orElse(Origins.DEFAULT);
     }
 
     private Optional<SettingsLayer> top(String key) {
-        return layers.stream().filter(layer -> layer.nameOf(key).isPresent()).findFirst();
+        return layers.stream().filter(layer -> layer.has(key)).findFirst();
     }
 }

@@ -172,7 +172,7 @@ class FileProbeIT {
     }
 
     private static Finding probe(String type, String path, List<Path> roots, long maxBytes) throws Exception {
-        var settings = new ServiceSettings("x", Map.of("probe", type, "path", path, "check", "text", "least", "0%"));
+        var settings = new ServiceSettings("x", Map.of("probe", type, "path", path, "check", "text", "min", "0%"));
         try (var threads = new Threads("n1", System::nanoTime);
                 var background = new BackgroundThreads(threads, "awa-probe", 1)) {
             var exec = new NodeExec(
