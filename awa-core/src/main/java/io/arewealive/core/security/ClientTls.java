@@ -4,7 +4,6 @@ import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.security.InitException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -28,6 +27,7 @@ import javax.net.ssl.X509TrustManager;
 public final class ClientTls {
 
     private static final int MAX_BYTES = 1 << 20;
+    private static final byte DER_SEQUENCE = 0x30;
 
     private ClientTls() {}
 
@@ -105,12 +105,9 @@ public final class ClientTls {
         }
     }
 
-    /** Removes the byte order mark that some editors add to text files. Binary certificates are returned unchanged. */
+    /** Returns a PEM file in the encoding that the JDK reads. A binary certificate is returned unchanged. */
     private static byte[] plain(byte[] bytes) {
-        try {
-            return SmallFile.text(bytes).getBytes(StandardCharsets.UTF_8);
-        } catch (CharacterCodingException e) {
-            return bytes;
-        }
+        boolean isBinary = bytes.length > 0 && bytes[0] == DER_SEQUENCE;
+        return isBinary ? bytes : SmallFile.decode(bytes).getBytes(StandardCharsets.UTF_8);
     }
 }

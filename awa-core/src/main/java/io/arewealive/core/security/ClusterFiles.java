@@ -5,6 +5,7 @@ import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.security.InitException.Reason;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -81,8 +82,9 @@ final class ClusterFiles {
     String clusterName() {
         try {
             var settings = new Properties();
-            settings.load(new StringReader(SmallFile.text(bytes(SETTINGS))));
-            return settings.getProperty("awa.cluster", "awa").strip();
+            settings.load(new StringReader(SmallFile.decode(bytes(SETTINGS))));
+            return SmallFile.requireDecoded(
+                    settings.getProperty("awa.cluster", "awa").strip());
         } catch (IOException | IllegalArgumentException e) {
             throw new InitException(Reason.BAD_INPUT, file(SETTINGS) + " cannot be read: " + e, e);
         }
@@ -155,7 +157,11 @@ final class ClusterFiles {
     }
 
     private String text(String name) {
-        return SmallFile.lenientText(bytes(name)).replaceFirst("\\R\\z", "");
+        try {
+            return SmallFile.value(bytes(name));
+        } catch (CharacterCodingException e) {
+            throw new InitException(Reason.BAD_INPUT, file(name) + " " + SmallFile.NOT_UTF_8, e);
+        }
     }
 
     byte[] bytes(String name) {

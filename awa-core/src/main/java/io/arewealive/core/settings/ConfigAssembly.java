@@ -78,6 +78,11 @@ final class ConfigAssembly {
         Optional<KeystoreSettings> keystore = values.find(Keys.KEYSTORE)
                 .map(surroundings.workingDirectory()::resolve)
                 .map(KeystoreSettings::at);
+        if (!values.isSet(Keys.KEYSTORE_PASSWORD)) {
+            keystore.flatMap(KeystoreSettings::encodingError)
+                    .ifPresent(message ->
+                            values.problems().error(Keys.KEYSTORE.name(), values.origin(Keys.KEYSTORE), message));
+        }
         Security security = new Security(
                 keystore.map(KeystoreSettings::file),
                 values.find(Keys.KEYSTORE_PASSWORD).or(() -> keystore.flatMap(KeystoreSettings::password)),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.settings.sources.ClusterInfo;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,8 +108,8 @@ class ClusterInfoTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE"})
-    void readsOtherEncodingWithWarning(String charset) throws IOException {
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE", "UTF-16"})
+    void readsEncodingsOfJsonAndIgnoresUndecodableBytesInOtherMembers(String charset) throws IOException {
         info("{}");
         Files.write(
                 fixture.home().resolve(ClusterInfo.FILE),
@@ -117,7 +118,19 @@ class ClusterInfoTest {
         var config = fixture.load();
 
         assertEquals(7_802, config.identity().port().orElseThrow());
-        assertEquals(1, config.warnings().size());
+        assertEquals(0, config.warnings().size());
+    }
+
+    @Test
+    void rejectsValueWithUndecodableBytes() throws IOException {
+        info("{}");
+        Files.write(
+                fixture.home().resolve(ClusterInfo.FILE),
+                "{\"my_name\": \"München\"}".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertEquals(
+                "contains bytes that are not valid UTF-8; save the file in UTF-8",
+                fixture.onlyProblem().message());
     }
 
     @ParameterizedTest

@@ -171,8 +171,27 @@ class FilesOfSettingsTest {
         Files.write(fixture.home().resolve("awa.properties"), "awa.data=größe".getBytes(StandardCharsets.ISO_8859_1));
 
         assertEquals(
-                "file (awa.properties): is not in UTF-8; save it in UTF-8",
+                "file (awa.properties): cannot be parsed in line 1: it contains bytes that are not valid UTF-8; save the file in UTF-8",
                 fixture.onlyProblem().toString());
+    }
+
+    @Test
+    void ignoresUndecodableBytesInComment() throws IOException {
+        Files.write(
+                fixture.home().resolve("awa.properties"),
+                "# Größe\nawa.node.port=7802".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertEquals(7_802, fixture.load().identity().port().orElseThrow());
+    }
+
+    @Test
+    void rejectsReferencedFileWithUndecodableBytes() throws IOException {
+        Files.write(fixture.home().resolve("release"), "größe".getBytes(StandardCharsets.ISO_8859_1));
+        fixture.file("awa.properties", "awa.node.release=${file:release}");
+
+        String message = fixture.onlyProblem().message();
+
+        assertTrue(message.contains("names a file that contains bytes that are not valid UTF-8"), message);
     }
 
     @Test
@@ -251,6 +270,20 @@ class FilesOfSettingsTest {
                 List.of(
                         "aw.cluster (awa.properties:2): is not a known setting and has no effect; did you mean awa.cluster"),
                 config.warnings().stream().map(Object::toString).toList());
+    }
+
+    @Test
+    void rejectsKeystorePasswordWithUndecodableBytes() throws IOException {
+        fixture.file("cluster.properties", "awa.security.keystore = keys.p12");
+        Path password = fixture.home().resolve("keys.password");
+        Files.write(password, "größe".getBytes(StandardCharsets.ISO_8859_1));
+
+        List<String> messages =
+                fixture.problems().stream().map(each -> each.message()).toList();
+
+        assertTrue(
+                messages.contains(password + " contains bytes that are not valid UTF-8; save the file in UTF-8"),
+                messages::toString);
     }
 
     @Test

@@ -45,7 +45,7 @@ class PackageFilesIT {
             assertEquals(0, created.code(), created::toString);
             assertTrue(created.err().contains("stop_timeout=2 applies"), created::toString);
             awaitText(() -> first.awa("package", "status").out(), "running");
-            awaitText(first::log, "is not in UTF-8");
+            awaitText(first::log, "stop_timeout=2 applies");
 
             String cause = "db-2 does not start it: " + second.directory();
             awaitText(() -> first.awa("status").out(), cause);

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +19,13 @@ import java.util.Optional;
  */
 public final class SmallFile {
 
+    /** The cause and the remedy for undecodable bytes. The text continues a sentence that begins with their place. */
+    public static final String NOT_UTF_8 = "contains bytes that are not valid UTF-8; save the file in UTF-8";
+
     private static final String BYTE_ORDER = "\ufeff";
+
+    /** The mark for undecodable bytes: an unpaired surrogate, which no valid input yields. */
+    private static final char UNDECODABLE = Character.MAX_LOW_SURROGATE;
 
     private SmallFile() {}
 
@@ -34,35 +41,57 @@ public final class SmallFile {
     }
 
     /**
-     * Decodes a text file in UTF-8, or in UTF-16 with a byte order mark.
+     * Decodes a text file in UTF-8, or in UTF-16 with a byte order mark. Undecodable bytes are marked, so that they do
+     * no harm in a comment. Pass each value of the file to {@link #requireDecoded}.
+     */
+    public static String decode(byte[] bytes) {
+        try {
+            String text = charset(bytes)
+                    .newDecoder()
+                    .onMalformedInput(CodingErrorAction.REPLACE)
+                    .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                    .replaceWith(String.valueOf(UNDECODABLE))
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString()
+                    .replace('\0', UNDECODABLE); // NUL characters occur in UTF-16 without a byte order mark
+            return text.startsWith(BYTE_ORDER) ? text.substring(BYTE_ORDER.length()) : text;
+        } catch (CharacterCodingException e) {
+            throw new AssertionError("the decoder replaces invalid input", e);
+        }
+    }
+
+    /**
+     * Returns a part of a {@linkplain #decode decoded} file unchanged.
      *
-     * @throws CharacterCodingException if it has another encoding
+     * @throws IllegalArgumentException if the part contains undecodable bytes; the message does not include the part
+     */
+    public static String requireDecoded(String part) {
+        if (hasUndecodable(part)) {
+            throw new IllegalArgumentException("it " + NOT_UTF_8);
+        }
+        return part;
+    }
+
+    /**
+     * Decodes a file that has no comments.
+     *
+     * @throws CharacterCodingException if the file contains undecodable bytes
      */
     public static String text(byte[] bytes) throws CharacterCodingException {
-        String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        if (text.indexOf('\0') >= 0) { // reject NUL characters, as in UTF-16 without a byte order mark
+        String text = decode(bytes);
+        if (hasUndecodable(text)) {
             throw new MalformedInputException(1);
         }
-        return text.startsWith(BYTE_ORDER) ? text.substring(BYTE_ORDER.length()) : text;
+        return text;
     }
 
-    /** Returns whether {@link #text} accepts the content. */
-    public static boolean isText(byte[] bytes) {
-        try {
-            String unused = text(bytes);
-            return true;
-        } catch (CharacterCodingException e) {
-            return false;
-        }
-    }
-
-    /** Like {@link #text}, but accepts an unknown encoding, whose invalid bytes are replaced. */
-    public static String lenientText(byte[] bytes) {
-        try {
-            return text(bytes);
-        } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.UTF_8);
-        }
+    /**
+     * Decodes a file that contains a single value, such as a password, and removes the final line break.
+     *
+     * @throws CharacterCodingException if the file contains undecodable bytes
+     */
+    public static String value(byte[] bytes) throws CharacterCodingException {
+        return text(bytes).replaceFirst("\\R\\z", "");
     }
 
     /**
@@ -73,6 +102,10 @@ public final class SmallFile {
     public static byte[] pem(byte[] bytes) throws CharacterCodingException {
         return Base64.getDecoder()
                 .decode(text(bytes).replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", ""));
+    }
+
+    private static boolean hasUndecodable(String text) {
+        return text.codePoints().anyMatch(each -> each == UNDECODABLE);
     }
 
     private static Charset charset(byte[] bytes) {

@@ -2,11 +2,13 @@ package io.arewealive.core.packages.agents;
 
 import io.arewealive.core.base.files.SmallFile;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,10 +82,14 @@ record AgentLine(String agent, Map<String, String> parameters) {
      */
     private static String readValue(Path file) {
         try {
-            return SmallFile.read(file, MAX_VALUE_BYTES)
-                    .map(bytes -> SmallFile.lenientText(bytes).replaceFirst("[\r\n]+\\z", ""))
-                    .filter(text -> !text.isEmpty() && !CONTROL.matcher(text).find())
-                    .orElseThrow(() -> new IllegalArgumentException(file + " must contain one short line in UTF-8"));
+            Optional<byte[]> bytes = SmallFile.read(file, MAX_VALUE_BYTES);
+            String text = bytes.isEmpty() ? "" : SmallFile.text(bytes.get()).replaceFirst("[\r\n]+\\z", "");
+            if (text.isEmpty() || CONTROL.matcher(text).find()) {
+                throw new IllegalArgumentException(file + " must contain one short line in UTF-8");
+            }
+            return text;
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(file + " " + SmallFile.NOT_UTF_8, e);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read; create it, or check its owner", e);
         }

@@ -41,7 +41,7 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
             return FileOwnerCheck.refusal(file)
                     .map(why -> unusable(file, why))
                     .orElseGet(() ->
-                            parse(file, SmallFile.lenientText(bytes).lines().toList()));
+                            parse(file, SmallFile.decode(bytes).lines().toList()));
         } catch (NoSuchFileException e) {
             return unusable(file, file + " does not exist; create it");
         } catch (AccessDeniedException e) {
@@ -81,7 +81,8 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
                             device,
                             new FenceAgent(
                                     line.group(1),
-                                    AgentLine.parse(line.group(3)).withFiles(file)));
+                                    AgentLine.parse(SmallFile.requireDecoded(line.group(3)))
+                                            .withFiles(file)));
                 } catch (IllegalArgumentException e) {
                     errors.add(place + e.getMessage());
                 }

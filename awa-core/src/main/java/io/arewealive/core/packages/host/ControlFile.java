@@ -100,13 +100,8 @@ public record ControlFile(
         byte[] bytes = SmallFile.read(file, MAX_BYTES)
                 .orElseThrow(() -> new IOException(file + " is longer than " + MAX_BYTES + " bytes"));
         List<String> notices = new ArrayList<>();
-        boolean isText = SmallFile.isText(bytes);
-        if (!isText) {
-            notices.add(file + " is not in UTF-8, so non-ASCII characters are lost; save it in UTF-8");
-        }
-        String text = SmallFile.lenientText(bytes);
         Set<String> repeated = new TreeSet<>();
-        Map<String, String> all = parse(file, text, repeated);
+        Map<String, String> all = parse(file, SmallFile.decode(bytes), repeated);
         List<Resource> resources = resources(file, all, repeated, notices);
         if (UsualForms.parseFlag(all.getOrDefault(FENCE, "").toLowerCase(Locale.ROOT))
                 .isPresent()) {
@@ -119,8 +114,7 @@ public record ControlFile(
         }
         for (String word : REQUIRED) {
             if (resources.isEmpty() && all.getOrDefault(word, "").isEmpty()) {
-                throw new IOException(file + " does not contain " + word + "=; add it with the shell command"
-                        + (isText ? "" : ", and save the file in UTF-8"));
+                throw new IOException(file + " does not contain " + word + "=; add it with the shell command");
             }
         }
         for (var each : all.entrySet()) {
@@ -195,15 +189,14 @@ public record ControlFile(
         Set<String> spellings = new HashSet<>();
         for (PropertyLine line : PropertyLine.parse(text, false)) {
             try {
-                String key = PropertyLine.text(line.key());
+                String key = PropertyLine.text(SmallFile.requireDecoded(line.key()));
                 String lower = key.toLowerCase(Locale.ROOT);
                 if (all.containsKey(lower)) {
                     repeated.add(lower);
                 }
                 if (lower.equals(key) || !spellings.contains(lower)) {
-                    String value = LINES.contains(lower)
-                            ? PropertyLine.command(line.value())
-                            : PropertyLine.text(line.value());
+                    String written = SmallFile.requireDecoded(line.value());
+                    String value = LINES.contains(lower) ? PropertyLine.command(written) : PropertyLine.text(written);
                     all.put(lower, value.strip());
                 }
                 spellings.add(key);

@@ -33,7 +33,7 @@ final class ScriptText {
     static Optional<String> fenceWarning(Path script) {
         try {
             return SmallFile.read(script, MAX_BYTES)
-                    .map(SmallFile::lenientText)
+                    .map(SmallFile::decode)
                     .filter(ScriptText::rejectsFence)
                     .map(
                             any -> script

@@ -13,10 +13,9 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParsingException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -35,6 +34,9 @@ import java.util.TreeMap;
 public final class ClusterInfo {
 
     public static final String FILE = "cluster_info.json";
+
+    /** The character that the JSON parser substitutes for undecodable bytes. */
+    private static final int UNDECODABLE = 0xFFFD;
 
     private static final int MAX_BYTES = 64 << 10;
     private static final int MAX_EXPONENT = 100;
@@ -86,17 +88,16 @@ public final class ClusterInfo {
             if (bytes.isEmpty()) {
                 return wrong(FILE, "is larger than 64 KiB; it should contain only my_name, my_host and my_port");
             }
-            String text = decode(bytes.get());
-            if (text.isBlank()) {
+            if (SmallFile.decode(bytes.get()).isBlank()) {
                 return wrong(FILE, "is empty; delete it, or write my_name, my_host and my_port");
             }
-            try (JsonParser parser = Json.createParser(new StringReader(text))) {
+            try (JsonParser parser = Json.createParser(new ByteArrayInputStream(bytes.get()))) {
                 parser.next();
                 JsonValue value = parser.getValue();
                 if (!(value instanceof JsonObject object) || parser.hasNext()) {
                     return wrong(FILE, "must be an object: {\"my_name\": …, \"my_host\": …, \"my_port\": …}");
                 }
-                warnAboutRepeated(text);
+                warnAboutRepeated(bytes.get());
                 return Optional.of(object);
             }
         } catch (JsonParsingException e) {
@@ -110,26 +111,11 @@ public final class ClusterInfo {
         }
     }
 
-    /**
-     * Decodes the file, which should be in UTF-8. UTF-16 is also accepted, even without a byte order mark, as in other
-     * JSON parsers. Text in any other encoding is tolerated in the JSON members that this class ignores.
-     */
-    private String decode(byte[] bytes) {
-        if (SmallFile.isText(bytes)) {
-            return SmallFile.lenientText(bytes);
-        }
-        problems.warn("file", FILE, "is not in UTF-8; save it in UTF-8");
-        if (bytes.length > 1 && (bytes[0] == 0 || bytes[1] == 0)) {
-            return new String(bytes, bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
-        }
-        return SmallFile.lenientText(bytes);
-    }
-
     /** Warns about duplicate members, because a JSON parser silently keeps only the last one. */
-    private void warnAboutRepeated(String text) {
+    private void warnAboutRepeated(byte[] json) {
         Set<String> names = new HashSet<>();
         int depth = 0;
-        try (JsonParser parser = Json.createParser(new StringReader(text))) {
+        try (JsonParser parser = Json.createParser(new ByteArrayInputStream(json))) {
             while (parser.hasNext()) {
                 switch (parser.next()) {
                     case START_OBJECT, START_ARRAY -> depth++;
@@ -163,6 +149,10 @@ public final class ClusterInfo {
                 return;
             }
             if (!member.equals(written) && object.containsKey(member)) {
+                return;
+            }
+            if (value instanceof JsonString string && string.getString().indexOf(UNDECODABLE) >= 0) {
+                problems.error(key, FILE + " key " + member, SmallFile.NOT_UTF_8);
                 return;
             }
             text(value)

@@ -8,7 +8,6 @@ import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.UsualForms;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,9 +53,7 @@ final class PropertiesFile {
             if (bytes.isEmpty()) {
                 return unreadable("is larger than 1 MiB, which is too large for a configuration file");
             }
-            return Optional.of(SmallFile.text(bytes.get()));
-        } catch (CharacterCodingException e) {
-            return unreadable("is not in UTF-8; save it in UTF-8");
+            return Optional.of(SmallFile.decode(bytes.get()));
         } catch (NoSuchFileException e) {
             return unreadable("does not exist; create it or specify another file");
         } catch (IOException e) {
@@ -69,9 +66,10 @@ final class PropertiesFile {
         Map<String, List<Line>> values = new LinkedHashMap<>();
         for (PropertyLine property : PropertyLine.parse(text, true)) {
             try {
-                String key = PropertyLine.text(property.key());
+                String key = PropertyLine.text(SmallFile.requireDecoded(property.key()));
+                String value = SmallFile.requireDecoded(property.value());
                 lines.add(key, property.number());
-                values.computeIfAbsent(key, any -> new ArrayList<>()).add(Line.of(key, property.value()));
+                values.computeIfAbsent(key, any -> new ArrayList<>()).add(Line.of(key, value));
             } catch (IllegalArgumentException e) {
                 return unreadable("cannot be parsed in line " + property.number() + ": " + e.getMessage());
             }

@@ -3,6 +3,7 @@ package io.arewealive.core.settings.sources;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.files.SmallFile;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -107,7 +108,9 @@ final class Variables {
             Path file = sources.workingDirectory().resolve(path);
             byte[] bytes = SmallFile.read(file, MAX_BYTES)
                     .orElseThrow(() -> new MissingValueException(true, "names a file that is larger than 64 KiB"));
-            return SmallFile.lenientText(bytes).replaceFirst("\\R\\z", "");
+            return SmallFile.value(bytes);
+        } catch (CharacterCodingException e) {
+            throw new MissingValueException(true, "names a file that " + SmallFile.NOT_UTF_8);
         } catch (AccessDeniedException e) {
             throw new MissingValueException(
                     true,

@@ -2,6 +2,7 @@ package io.arewealive.core.settings.types;
 
 import io.arewealive.core.base.files.SmallFile;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,17 +34,32 @@ public record KeystoreSettings(Path file) {
 
     /**
      * Returns the password in the {@linkplain #passwordFile password file}; empty if that file is missing or
-     * unreadable.
+     * unreadable, or contains undecodable bytes.
      */
     public Optional<String> password() {
         try {
-            Path beside = passwordFile();
-            return Files.isReadable(beside) && Files.size(beside) <= MAX_PASSWORD_BYTES
-                    ? Optional.of(
-                            SmallFile.lenientText(Files.readAllBytes(beside)).replaceFirst("\\R\\z", ""))
-                    : Optional.empty();
+            return readPassword();
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns an error message if the password file contains undecodable bytes. */
+    public Optional<String> encodingError() {
+        try {
+            Optional<String> unused = readPassword();
+            return Optional.empty();
+        } catch (CharacterCodingException e) {
+            return Optional.of(passwordFile() + " " + SmallFile.NOT_UTF_8);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> readPassword() throws IOException {
+        Path beside = passwordFile();
+        return Files.isReadable(beside) && Files.size(beside) <= MAX_PASSWORD_BYTES
+                ? Optional.of(SmallFile.value(Files.readAllBytes(beside)))
+                : Optional.empty();
     }
 }

@@ -70,14 +70,24 @@ class ControlFileTest {
     }
 
     @Test
-    void readsCommentInLatin1WithWarning() throws IOException {
+    void ignoresUndecodableBytesInComment() throws IOException {
         Path file = Files.write(
                 directory.resolve("web.properties"), ("# Größe\n" + PLAIN).getBytes(StandardCharsets.ISO_8859_1));
 
         assertEquals(
                 Map.of("start", "a", "stop", "b", "status", "c"),
                 ControlFile.read(file).properties());
-        assertWarning(ControlFile.read(file), "is not in UTF-8");
+        assertEquals(List.of(), ControlFile.read(file).warnings());
+    }
+
+    @Test
+    void rejectsCommandWithUndecodableBytes() throws IOException {
+        Path file = Files.write(
+                directory.resolve("web.properties"), ("fence=größe\n" + PLAIN).getBytes(StandardCharsets.ISO_8859_1));
+
+        assertEquals(
+                file + " cannot be read in line 1: it contains bytes that are not valid UTF-8; save the file in UTF-8",
+                assertThrows(IOException.class, () -> ControlFile.read(file)).getMessage());
     }
 
     @ParameterizedTest
