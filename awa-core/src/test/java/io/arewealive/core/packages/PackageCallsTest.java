@@ -97,7 +97,7 @@ class PackageCallsTest {
 
     @Test
     void holderChecksAtItsIntervalAndAStandbyEveryTwentySeconds() {
-        begin(Map.of("pace", "7"));
+        begin(Map.of("status_interval", "7"));
         awaitCall(0, 8, holder, Check.class);
         awaitCall(7, 8, holder, Check.class);
         awaitCall(1, 21, standby, FindStray.class);
@@ -166,7 +166,7 @@ class PackageCallsTest {
         crash();
         assertEquals(counts, hasFailedStart.getAsBoolean());
 
-        cluster.define(Map.of("pace", "3"));
+        cluster.define(Map.of("status_interval", "3"));
         await(0, 10, () -> !hasFailedStart.getAsBoolean());
     }
 
@@ -250,7 +250,7 @@ class PackageCallsTest {
     @Test
     void newDefinitionAppliesFromTheNextStart() {
         begin(Map.of("restarts", "1"));
-        cluster.define(Map.of("preferred_owner", "n1", "pace", "15"));
+        cluster.define(Map.of("preferred_owner", "n1", "status_interval", "15"));
         cluster.run(10);
         awaitCall(0, 3, holder, Check.class);
         assertEquals(List.of(), calls(holder, Stop.class));

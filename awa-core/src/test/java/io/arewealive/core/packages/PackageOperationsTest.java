@@ -116,7 +116,8 @@ class PackageOperationsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "pace=many, 'pace=many; it must be a number from 0 to 3600'",
+        "status_interval=many, 'status_interval=many; it must be a number from 0 to 3600'",
+        "pace=1, 'pace=, which has been renamed to status_interval; use the new name'",
         "pase=3, 'pase is not a known variable; use one of apart, '",
         "before=db, 'conflicts with other packages: '",
         "scripted=no, 'a package without a control script needs an address in ip'",

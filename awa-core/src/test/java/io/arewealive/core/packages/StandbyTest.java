@@ -148,7 +148,7 @@ class StandbyTest {
     void crashOfTheRegularRunDoesNotProveThatTheStatusIsLocal(String pace) {
         var shared = new SimCluster(1, SimCluster.Fence.NONE);
         shared.hosts.forEach(host -> host.hasSharedStatus = true);
-        shared.define(Map.of("preferred_owner", "n1", "restarts", "1", "pace", pace));
+        shared.define(Map.of("preferred_owner", "n1", "restarts", "1", "status_interval", pace));
         shared.run(10);
 
         shared.hosts.get(0).programRuns = false;

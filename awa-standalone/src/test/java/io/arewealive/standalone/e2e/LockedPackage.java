@@ -43,7 +43,7 @@ record LockedPackage(Path home) {
                case $2 in
                 start_timeout) echo 3 ;;
                 stop_timeout) echo 2 ;;
-                pace) echo 1 ;;
+                status_interval) echo 1 ;;
                esac
              ;;
             esac

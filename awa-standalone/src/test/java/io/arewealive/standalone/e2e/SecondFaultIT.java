@@ -136,7 +136,7 @@ class SecondFaultIT {
     @Test
     @Tag("long")
     void programStartedDuringMaintenanceIsStoppedBeforeTheRestart() throws Exception {
-        MarkerPackage disk = running("manual", "pace=1", "restarts=1");
+        MarkerPackage disk = running("manual", "status_interval=1", "restarts=1");
         awa("maintenance", "on", "manual");
         await().atMost(LaunchedServer.LONGEST)
                 .until(() -> operator.awa("package", "explain", "manual").out().contains("candidates  db-3\n"));

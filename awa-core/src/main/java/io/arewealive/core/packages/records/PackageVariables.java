@@ -83,12 +83,15 @@ public final class PackageVariables {
     /** Returns the definition of a package with a control script. */
     public PackageDefinition definition() {
         PackageDefinition defaults = PackageDefinition.DEFAULT;
+        if (source.apply("pace").isPresent()) {
+            throw new IllegalArgumentException("pace=, which has been renamed to status_interval; use the new name");
+        }
         boolean isFallback = find(WATCHDOG).filter(FALLBACK::equalsIgnoreCase).isPresent();
         return new PackageDefinition(
                 time("start_timeout", defaults.start()),
                 time("stop_timeout", defaults.stop()),
                 time("timeout", defaults.status()),
-                time(find("pace").isPresent() ? "pace" : "status_interval", defaults.pace()),
+                time("status_interval", defaults.pace()),
                 words("preferred_owner"),
                 flag("failback", false),
                 new RestartLimit(
