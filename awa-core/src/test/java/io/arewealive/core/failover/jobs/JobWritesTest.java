@@ -140,7 +140,7 @@ class JobWritesTest {
     void renewalKeepsItsOwnCommandAndDoesNotWait() {
         claim(2, 0);
 
-        writes.add(new JobDecision.RenewRun(3, 7), true, 0);
+        writes.add(new JobDecision.RenewRun(3, 7), 0);
 
         assertEquals(List.of(7L), commands.get(1).renewedLeases());
     }
