@@ -4,10 +4,8 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobEntry;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
@@ -99,14 +97,6 @@ public final class JobController {
     /** Registers a job on this node. */
     public synchronized Registration register(String name, Schedule schedule, JobOptions options, JobTask work) {
         DueTimes times = DueTimes.of(schedule, options);
-        if (times.hasChangedDays()) {
-            LOG.warn(
-                    "node={} job {}: \"{}\" is due on different days than in earlier builds of AWA, because six-field cron expressions now follow Spring's rules;"
-                            + " check that these days are intended (see upgrade-notes.md)",
-                    threads.node(),
-                    name,
-                    times.text());
-        }
         var task = new JobThreads.Task(JobCalls.of(name, options, work), options);
         runs.put(name, task);
         if (!hasCheckedForDebugger) {
@@ -191,9 +181,8 @@ public final class JobController {
         rules.setRecordBytes(node.keys().view().totals().ownBytes());
         rules.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         List<JobDecision> decisions = rules.decide(snapshot, threads.nowNanos(), clusterTime.get());
-        boolean mayShare = !decisions.isEmpty() && Protocols.allSupport(node.status(), Protocol.SHARED_WRITES);
         for (JobDecision decision : decisions) {
-            threads.reportingFailures("a step of a job", () -> execute(decision, mayShare))
+            threads.reportingFailures("a step of a job", () -> execute(decision))
                     .run();
         }
         writes.flush(threads.nowNanos());
@@ -219,9 +208,9 @@ public final class JobController {
         }
     }
 
-    private void execute(JobDecision decision, boolean mayShare) {
+    private void execute(JobDecision decision) {
         if (decision instanceof JobDecision.Write write) {
-            add(write, mayShare);
+            add(write);
         } else if (decision instanceof JobDecision.Begin begin) {
             writes.begun(begin.name(), threads.nowNanos());
             runs.begin(begin.name(), begin);
@@ -247,9 +236,9 @@ public final class JobController {
         }
     }
 
-    private void add(JobDecision.Write write, boolean mayShare) {
+    private void add(JobDecision.Write write) {
         try {
-            writes.add(write, mayShare, threads.nowNanos());
+            writes.add(write, threads.nowNanos());
         } catch (RuntimeException | Error e) { // the record cannot be encoded
             rulesThread.execute(() -> rules.written(write.number(), unknown(e)));
             throw e;
