@@ -1,7 +1,8 @@
 package io.arewealive.check;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -42,7 +43,9 @@ public record CheckResult(
         UNKNOWN
     }
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<CheckResult> COLUMNS = new Columns<>(
             "CheckResult",
             "The result of a check on a node.",

@@ -1,7 +1,8 @@
 package io.arewealive.check;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 
 /**
@@ -13,7 +14,9 @@ import java.util.List;
  */
 public record CheckRun(String id, List<String> waiting, List<CheckResult> results) {
 
-    /** The columns of this record except the results. */
+    /** @hidden The columns of this record except the results. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<CheckRun> COLUMNS = new Columns<>(
             "CheckRun",
             "The progress of a check run.",

@@ -1,8 +1,9 @@
 package io.arewealive.check;
 
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,9 @@ public record CheckStatus(
         Optional<String> cause,
         Optional<Instant> first) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<CheckStatus> COLUMNS = new Columns<>(
             "Check",
             "The latest result of a scheduled check on a node.",

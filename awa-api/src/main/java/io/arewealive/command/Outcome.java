@@ -1,6 +1,6 @@
 package io.arewealive.command;
 
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 
 /**
  * The outcome of a command. A command is any write to the cluster, such as a change to a key, the node table, a setting or the voters.

@@ -1,7 +1,8 @@
 package io.arewealive.config;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 
 /**
@@ -15,7 +16,9 @@ import java.util.List;
  * @param description one sentence
  */
 public record Setting(String key, String value, String origin, boolean clusterWide, String description) {
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Setting> COLUMNS = new Columns<>(
             "Setting",
             "A setting and its effective value.",

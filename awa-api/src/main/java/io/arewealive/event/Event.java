@@ -1,7 +1,8 @@
 package io.arewealive.event;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +32,9 @@ public record Event(
         String message,
         Map<String, String> details) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Event> COLUMNS = new Columns<>(
             "Event",
             "An event.",

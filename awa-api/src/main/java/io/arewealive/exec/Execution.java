@@ -1,7 +1,8 @@
 package io.arewealive.exec;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,9 @@ public record Execution(
         NOT_BEGUN
     }
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Execution> COLUMNS = new Columns<>(
             "Execution",
             "An external program that the node has run.",

@@ -1,7 +1,8 @@
 package io.arewealive.exec;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,9 @@ import java.util.Optional;
  */
 public record NamedCommand(String id, List<String> argv, Optional<String> user, Duration timeout) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<NamedCommand> COLUMNS = new Columns<>(
             "NamedCommand",
             "A command that the node's own configuration allows.",

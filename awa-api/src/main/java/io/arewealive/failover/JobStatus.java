@@ -1,7 +1,8 @@
 package io.arewealive.failover;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,9 @@ public record JobStatus(
         Optional<Instant> next,
         Optional<Instant> lastSuccess,
         Optional<String> problem) {
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<JobStatus> COLUMNS = new Columns<>(
             "Job",
             "A scheduled job.",

@@ -1,7 +1,8 @@
 package io.arewealive.failover;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,9 @@ public record LeadershipStatus(
     /** The leadership that every cluster has: its master. */
     public static final String MASTER = "master";
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<LeadershipStatus> COLUMNS = new Columns<>(
             "Leadership",
             "A leadership and its current leader. At most one node of the cluster holds a leadership.",

@@ -1,7 +1,8 @@
 package io.arewealive.failover;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,9 @@ import java.util.Optional;
  */
 public record LockStatus(String name, Optional<String> holder, Optional<Instant> since, long token) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<LockStatus> COLUMNS = new Columns<>(
             "Lock",
             "A lock that is held.",

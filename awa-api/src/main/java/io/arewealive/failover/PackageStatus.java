@@ -1,7 +1,8 @@
 package io.arewealive.failover;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,9 @@ public record PackageStatus(
         }
     }
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<PackageStatus> COLUMNS = new Columns<>(
             "Package",
             "A failover package, which runs on one node at a time and moves to another when necessary.",

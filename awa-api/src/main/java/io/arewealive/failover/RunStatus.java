@@ -1,8 +1,9 @@
 package io.arewealive.failover;
 
 import io.arewealive.failover.ScheduleStatus.RunState;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,9 @@ public record RunStatus(
         Instant began,
         OptionalLong durationMillis,
         Optional<String> message) {
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<RunStatus> COLUMNS = new Columns<>(
             "Run",
             "One attempt to run a job.",

@@ -1,7 +1,8 @@
 package io.arewealive.failover;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -56,7 +57,9 @@ public record ScheduleStatus(
         UNKNOWN
     }
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<ScheduleStatus> COLUMNS = new Columns<>(
             "Schedule",
             "The last run of a scheduled job. Each scheduled run executes once in the cluster.",

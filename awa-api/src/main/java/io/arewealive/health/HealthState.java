@@ -1,6 +1,6 @@
 package io.arewealive.health;
 
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 
 /** The result of a health check, or the combined health of a node. */
 public enum HealthState {

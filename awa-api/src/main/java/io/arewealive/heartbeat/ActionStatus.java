@@ -1,7 +1,8 @@
 package io.arewealive.heartbeat;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,9 @@ public record ActionStatus(
         UNKNOWN
     }
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<ActionStatus> COLUMNS = new Columns<>(
             "Action",
             "A pending action on a service or an instance.",

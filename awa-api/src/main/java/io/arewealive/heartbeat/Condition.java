@@ -1,6 +1,6 @@
 package io.arewealive.heartbeat;
 
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

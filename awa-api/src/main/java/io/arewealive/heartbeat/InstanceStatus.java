@@ -1,7 +1,8 @@
 package io.arewealive.heartbeat;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,9 @@ public record InstanceStatus(
         List<String> actions)
         implements Condition {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<InstanceStatus> COLUMNS = new Columns<>(
             "Instance",
             "An instance that services run on.",

@@ -1,7 +1,8 @@
 package io.arewealive.heartbeat;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,9 @@ public record ServiceStatus(
         Optional<Instant> first)
         implements Condition {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<ServiceStatus> COLUMNS = new Columns<>(
             "Service",
             "A monitored service.",

@@ -1,6 +1,6 @@
 package io.arewealive.internal;
 
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,7 +1,8 @@
 package io.arewealive.kv;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,7 +15,9 @@ import java.util.List;
  * @param owner who requested it
  */
 public record KvLease(long lease, Duration timeToLive, int keys, String owner) {
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<KvLease> COLUMNS = new Columns<>(
             "Lease",
             "An active lease.",

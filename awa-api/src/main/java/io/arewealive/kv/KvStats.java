@@ -1,7 +1,8 @@
 package io.arewealive.kv;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 
 /**
@@ -17,7 +18,9 @@ import java.util.List;
  * @param lastLease the number of the newest lease, which is the greatest token so far
  */
 public record KvStats(long revision, long floor, int keys, long bytes, long maxBytes, int leases, long lastLease) {
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<KvStats> COLUMNS = new Columns<>(
             "KeyValueStats",
             "Statistics of the key-value store as known to one node.",

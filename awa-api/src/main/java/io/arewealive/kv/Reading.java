@@ -1,6 +1,6 @@
 package io.arewealive.kv;
 
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,9 +1,10 @@
 package io.arewealive.log;
 
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.part.Internal;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
 import java.time.Instant;
@@ -38,7 +39,9 @@ public record LogMember(
         OptionalLong lag,
         Optional<Instant> lastContact) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<LogMember> COLUMNS = new Columns<>(
             "LogMember",
             "A node and its role in the replicated log.",

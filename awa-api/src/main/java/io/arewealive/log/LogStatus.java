@@ -1,7 +1,8 @@
 package io.arewealive.log;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,9 @@ public record LogStatus(
         List<LogMember> members,
         LogDisk disk) {
 
-    /** The columns of this record except the members, which are empty in a status that is read from columns. */
+    /** @hidden The columns of this record except the members, which are empty in a status that is read from columns. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<LogStatus> COLUMNS = new Columns<>(
             "LogStatus",
             "The status of the replicated log as observed by one node.",

@@ -1,7 +1,8 @@
 package io.arewealive.node;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -32,7 +33,9 @@ public record Node(
         boolean claimed,
         boolean pinned) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Node> COLUMNS = new Columns<>(
             "Node",
             "An entry of the node table.",

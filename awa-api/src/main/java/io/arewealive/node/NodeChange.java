@@ -1,9 +1,10 @@
 package io.arewealive.node;
 
 import io.arewealive.command.CommandId;
-import io.arewealive.show.Column;
-import io.arewealive.show.ColumnValues;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.ColumnValues;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -36,7 +37,9 @@ public record NodeChange(
         ChangeHash previousHash,
         ChangeHash hash) {
 
-    /** The columns of this record, followed by the columns of the changed entry. */
+    /** @hidden The columns of this record, followed by the columns of the changed entry. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<NodeChange> COLUMNS =
             new Columns<>("NodeChange", "One numbered change of the node table.", columns(), NodeChange::read);
 

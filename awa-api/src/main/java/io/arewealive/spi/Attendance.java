@@ -1,8 +1,9 @@
 package io.arewealive.spi;
 
 import io.arewealive.failover.Takeover;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,9 @@ import java.util.Optional;
  */
 public record Attendance(String node, Optional<Takeover> takeover, Duration valid, Duration waited) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Attendance> COLUMNS = new Columns<>(
             "Attendance",
             "The response of a node to a driver in another process.",

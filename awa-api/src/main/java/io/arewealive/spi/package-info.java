@@ -1,4 +1,4 @@
-/** The extension point for management interfaces, such as JMX, SNMP and HTTP. */
+/** Extension points for frameworks and for management interfaces, such as JMX, SNMP and HTTP. Applications do not need them. */
 @NullMarked
 package io.arewealive.spi;
 

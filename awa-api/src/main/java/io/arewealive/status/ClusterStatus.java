@@ -4,10 +4,11 @@ import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.NodeId;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -63,10 +64,9 @@ public record ClusterStatus(
         List<Problem> problems,
         Sections sections) {
 
-    /**
-     * The columns of this record. Nodes, problems and sections have no columns, so they are empty in a status that is
-     * read from columns.
-     */
+    /** @hidden The columns of this record. Nodes, problems and sections have no columns, so they are empty in a status that is read from columns. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<ClusterStatus> COLUMNS = new Columns<>(
             "ClusterStatus",
             "The status of the cluster as observed by one node at one moment.",

@@ -1,8 +1,9 @@
 package io.arewealive.status;
 
 import io.arewealive.health.HealthState;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.List;
 
@@ -21,7 +22,9 @@ import java.util.List;
 public record HealthCheckStatus(
         String name, String node, HealthState state, Severity severity, boolean essential, Instant since, String text) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<HealthCheckStatus> COLUMNS = new Columns<>(
             "HealthCheck",
             "The latest result of a health check on one node.",

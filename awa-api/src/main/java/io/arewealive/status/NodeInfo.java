@@ -1,10 +1,10 @@
 package io.arewealive.status;
 
 import io.arewealive.health.HealthState;
-import io.arewealive.show.Column;
-import io.arewealive.show.ColumnValues;
-import io.arewealive.show.Kind;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.ColumnValues;
+import io.arewealive.internal.show.Kind;
+import io.arewealive.internal.show.Words;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,14 @@
 package io.arewealive.status;
 
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.ColumnValues;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.internal.show.Kind;
 import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.show.Column;
-import io.arewealive.show.ColumnValues;
-import io.arewealive.show.Columns;
-import io.arewealive.show.Kind;
+import io.arewealive.part.Internal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,9 @@ public record NodeStatus(
         Optional<Instant> reportedAt,
         NodeInfo info) {
 
-    /** The columns of this record, used by MBeans, AWA-MIB, JSON, tables and messages between nodes. */
+    /** @hidden The columns of this record, used by MBeans, AWA-MIB, JSON, tables and messages between nodes. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<NodeStatus> COLUMNS = new Columns<>(
             "NodeStatus",
             "The status of a node as observed by the reporting node.",

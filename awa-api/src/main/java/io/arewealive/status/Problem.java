@@ -1,7 +1,8 @@
 package io.arewealive.status;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 
 /**
@@ -15,7 +16,9 @@ import java.util.List;
  */
 public record Problem(ProblemCode code, Severity severity, String subject, String message, String remedy) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Problem> COLUMNS = new Columns<>(
             "Problem",
             "A problem with its remedy.",

@@ -1,6 +1,6 @@
 package io.arewealive.status;
 
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 
 /**
  * Identifies the type of a {@link Problem}. Unlike messages, codes stay the same in later versions, although new codes

@@ -10,7 +10,8 @@ import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -171,7 +172,9 @@ public final class Section<T> {
         return description;
     }
 
-    /** Returns the columns of its rows. */
+    /** @hidden Returns the columns of its rows. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public Columns<T> columns() {
         return columns;
     }

@@ -1,7 +1,8 @@
 package io.arewealive.status;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.Collection;
 import java.util.List;
 
@@ -17,7 +18,9 @@ import java.util.List;
  */
 public record Summary(int total, int online, int suspect, int offline, int left, int unknown) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<Summary> COLUMNS = new Columns<>(
             "Summary",
             "The number of nodes in each state.",

@@ -1,7 +1,8 @@
 package io.arewealive.status;
 
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Column;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.part.Internal;
 import java.util.List;
 
 /**
@@ -19,7 +20,9 @@ import java.util.List;
 public record ZoneStatus(
         String name, List<String> nodes, List<String> voters, boolean essential, List<String> dependsOn) {
 
-    /** The columns of this record. */
+    /** @hidden The columns of this record. */
+    @Internal
+    @SuppressWarnings("exports") // only for the modules of AWA
     public static final Columns<ZoneStatus> COLUMNS = new Columns<>(
             "Zone",
             "Nodes that may fail together.",

@@ -1,7 +1,7 @@
 package io.arewealive.jmx;
 
+import io.arewealive.internal.show.FailureText;
 import io.arewealive.jmx.RemoteAwaException.Reason;
-import io.arewealive.show.FailureText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,10 +1,10 @@
 package io.arewealive.jmx;
 
 import io.arewealive.failover.Driver;
-import io.arewealive.failover.DriverRun;
 import io.arewealive.failover.DriverStatus;
+import io.arewealive.internal.DriverRun;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Row;
-import io.arewealive.show.Words;
 import io.arewealive.spi.Attendance;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,8 +4,8 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.Packages;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.bean.PackagesBean;
-import io.arewealive.show.Words;
 import java.time.Duration;
 import java.util.Map;
 

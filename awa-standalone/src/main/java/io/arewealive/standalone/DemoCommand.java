@@ -2,6 +2,7 @@ package io.arewealive.standalone;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.OperatingSystem;
+import io.arewealive.internal.text.StatusTable;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Printing;
@@ -15,7 +16,6 @@ import io.arewealive.standalone.system.CommandText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Section;
-import io.arewealive.text.StatusTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

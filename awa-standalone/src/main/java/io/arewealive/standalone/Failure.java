@@ -3,12 +3,12 @@ package io.arewealive.standalone;
 import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
 import io.arewealive.core.security.InitException;
+import io.arewealive.internal.text.Printable;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.control.NotPermittedException;
-import io.arewealive.text.Printable;
 import java.util.stream.Collectors;
 
 /**

@@ -3,7 +3,7 @@ package io.arewealive.standalone;
 import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.settings.sources.Sources;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Output;

@@ -1,11 +1,11 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.settings.sources.Sources;
+import io.arewealive.internal.text.Screen;
 import io.arewealive.standalone.cli.Output;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.cli.Terminal;
 import io.arewealive.standalone.control.JmxServers;
-import io.arewealive.text.Screen;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -1,17 +1,14 @@
 package io.arewealive.standalone;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.arewealive.Awa;
 import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.internal.show.Columns;
 import io.arewealive.jmx.Server;
-import io.arewealive.show.Columns;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
-import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +18,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -97,7 +93,6 @@ class RecordedInterfaceTest {
         RecordedInterface.check("mib", objects);
     }
 
-
     /** JSON fields and the rows of MBean tables are derived from these columns, including the rows that a test server does not have. */
     @Test
     void keepsColumns() throws Exception {
@@ -121,7 +116,6 @@ class RecordedInterfaceTest {
         METRIC.matcher(Files.readString(Path.of("../docs/http.md"))).results().forEach(each -> names.add(each.group()));
         RecordedInterface.check("metrics", names);
     }
-
 
     /**
      * Constants appear in messages, settings, logs and stored data, by name or by position. A class may be renamed, but some class must

@@ -2,7 +2,7 @@ package io.arewealive.core.health;
 
 import io.arewealive.core.consensus.health.CheckReport;
 import io.arewealive.core.consensus.health.NodeDescription;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import io.arewealive.status.NodeKind;
 import java.util.List;
 import java.util.Map;

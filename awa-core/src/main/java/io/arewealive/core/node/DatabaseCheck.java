@@ -6,7 +6,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

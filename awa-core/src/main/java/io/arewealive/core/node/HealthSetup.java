@@ -8,7 +8,7 @@ import io.arewealive.core.health.PeerListeners;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.keys.Keys;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeKind;

@@ -9,7 +9,7 @@ import io.arewealive.core.security.PortableKeys;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.types.KeystoreSettings;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

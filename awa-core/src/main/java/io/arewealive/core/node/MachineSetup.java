@@ -20,7 +20,7 @@ import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

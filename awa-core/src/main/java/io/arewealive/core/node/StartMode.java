@@ -28,7 +28,7 @@ import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LastStart;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;

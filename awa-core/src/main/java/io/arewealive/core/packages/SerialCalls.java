@@ -2,7 +2,7 @@ package io.arewealive.core.packages;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.packages.rules.CallResult;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@ package io.arewealive.core.records;
 
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.internal.show.Words;
 import io.arewealive.node.NodeId;
-import io.arewealive.show.Words;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;

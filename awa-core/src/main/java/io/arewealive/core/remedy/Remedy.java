@@ -1,6 +1,6 @@
 package io.arewealive.core.remedy;
 
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 
 /**
  * An operation that a message recommends, with one text for each {@link RemedyStyle}. {@link Remedies} and

@@ -1,6 +1,6 @@
 package io.arewealive.core.remedy;
 
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;

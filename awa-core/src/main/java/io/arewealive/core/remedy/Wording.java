@@ -1,6 +1,6 @@
 package io.arewealive.core.remedy;
 
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 
 /**
  * Formats the remedies in messages for the users of one node, for example as launcher commands or as Java calls. The

@@ -1,6 +1,6 @@
 package io.arewealive.core.senders;
 
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 

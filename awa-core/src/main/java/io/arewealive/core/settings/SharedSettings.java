@@ -6,7 +6,7 @@ import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.SettingValues;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.Origins;
-import io.arewealive.text.Printable;
+import io.arewealive.internal.text.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -277,8 +277,8 @@ final class SimCluster {
     }
 
     boolean define(Map<String, String> variables) {
-        Map<String, String> all =
-                new TreeMap<>(Map.of("start_timeout", "3", "stop_timeout", "3", "timeout", "2", "status_interval", "2"));
+        Map<String, String> all = new TreeMap<>(
+                Map.of("start_timeout", "3", "stop_timeout", "3", "timeout", "2", "status_interval", "2"));
         all.put("fence", fence == Fence.DECLARED ? "yes" : "no");
         all.put("watchdog", hasFallback ? "fallback" : fence == Fence.WATCHDOG ? "yes" : "no");
         all.putAll(variables);

@@ -8,7 +8,7 @@ import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.failover.PackageChange;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

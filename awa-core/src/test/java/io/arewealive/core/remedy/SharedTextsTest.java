@@ -2,7 +2,7 @@ package io.arewealive.core.remedy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -19,7 +19,7 @@ import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Section;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.SendResult;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;

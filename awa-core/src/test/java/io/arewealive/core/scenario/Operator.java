@@ -14,7 +14,7 @@ import io.arewealive.core.fleet.operation.ServiceOperations;
 import io.arewealive.core.fleet.operation.TargetSelection;
 import io.arewealive.core.records.RecordUpdates;
 import io.arewealive.core.records.RejectedException;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Section;
 import java.util.Optional;
 import java.util.stream.Collectors;

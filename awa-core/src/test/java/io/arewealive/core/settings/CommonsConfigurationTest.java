@@ -11,7 +11,7 @@ import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
 import io.arewealive.core.settings.types.ListText;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.config.ConfigProblem;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

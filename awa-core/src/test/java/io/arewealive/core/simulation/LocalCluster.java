@@ -30,7 +30,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

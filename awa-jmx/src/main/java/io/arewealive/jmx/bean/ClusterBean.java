@@ -1,6 +1,7 @@
 package io.arewealive.jmx.bean;
 
 import io.arewealive.Awa;
+import io.arewealive.internal.Rollout;
 import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.OpenBean;
@@ -9,7 +10,6 @@ import io.arewealive.jmx.open.Operation;
 import io.arewealive.jmx.open.Operation.Impact;
 import io.arewealive.jmx.shape.ClusterStatusShape;
 import io.arewealive.jmx.shape.StatusView;
-import io.arewealive.status.Rollout;
 import io.arewealive.status.Section;
 import java.util.List;
 import java.util.function.IntSupplier;

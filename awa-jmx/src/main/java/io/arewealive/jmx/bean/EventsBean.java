@@ -3,6 +3,7 @@ package io.arewealive.jmx.bean;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.Events;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.OpenBean;
@@ -11,7 +12,6 @@ import io.arewealive.jmx.open.Operation;
 import io.arewealive.jmx.open.Operation.Impact;
 import io.arewealive.jmx.open.Parameter;
 import io.arewealive.jmx.shape.Shapes;
-import io.arewealive.show.Words;
 import java.util.List;
 import java.util.function.Function;
 

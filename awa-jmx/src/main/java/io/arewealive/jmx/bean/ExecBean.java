@@ -2,13 +2,13 @@ package io.arewealive.jmx.bean;
 
 import io.arewealive.Cluster;
 import io.arewealive.exec.Exec;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.OpenBean;
 import io.arewealive.jmx.open.Operation;
 import io.arewealive.jmx.open.Operation.Impact;
 import io.arewealive.jmx.open.Parameter;
 import io.arewealive.jmx.shape.Shapes;
-import io.arewealive.show.Words;
 import java.util.List;
 import java.util.UUID;
 

@@ -1,6 +1,7 @@
 package io.arewealive.jmx.bean;
 
 import io.arewealive.Awa;
+import io.arewealive.internal.Rollout;
 import io.arewealive.internal.SubjectKind;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.OpenBean;
@@ -8,7 +9,6 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Health;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
-import io.arewealive.status.Rollout;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;

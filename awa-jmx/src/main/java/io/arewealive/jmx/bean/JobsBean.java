@@ -3,10 +3,10 @@ package io.arewealive.jmx.bean;
 import io.arewealive.Cluster;
 import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobStatus;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.OpenBean;
 import io.arewealive.jmx.open.Parameter;
-import io.arewealive.show.Words;
 import java.util.List;
 
 /** The MBean that manages scheduled jobs. */

@@ -1,6 +1,7 @@
 package io.arewealive.jmx.bean;
 
 import io.arewealive.Cluster;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.OpenBean;
 import io.arewealive.jmx.open.Operation;
@@ -13,7 +14,6 @@ import io.arewealive.jmx.shape.Shapes;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvStats;
-import io.arewealive.show.Words;
 import java.util.List;
 
 /** The MBean for the key-value store: statistics, reads, writes and changes. */

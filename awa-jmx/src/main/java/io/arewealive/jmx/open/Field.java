@@ -1,6 +1,6 @@
 package io.arewealive.jmx.open;
 
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.arewealive.jmx.open;
 
-import io.arewealive.show.Kind;
+import io.arewealive.internal.show.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

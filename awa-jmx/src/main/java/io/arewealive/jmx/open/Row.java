@@ -1,6 +1,6 @@
 package io.arewealive.jmx.open;
 
-import io.arewealive.show.Columns;
+import io.arewealive.internal.show.Columns;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

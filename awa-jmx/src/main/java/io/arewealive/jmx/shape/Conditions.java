@@ -1,7 +1,7 @@
 package io.arewealive.jmx.shape;
 
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import java.util.Map;

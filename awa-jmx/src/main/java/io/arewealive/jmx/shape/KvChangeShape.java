@@ -1,11 +1,11 @@
 package io.arewealive.jmx.shape;
 
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
 import io.arewealive.jmx.open.Shape;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvChange.Cause;
-import io.arewealive.show.Words;
 import java.util.Optional;
 
 /** A change of a key, as open data. */

@@ -1,9 +1,9 @@
 package io.arewealive.jmx.shape;
 
+import io.arewealive.internal.text.TextTable;
 import io.arewealive.jmx.open.Once;
 import io.arewealive.log.LogMember;
 import io.arewealive.log.LogStatus;
-import io.arewealive.text.TextTable;
 import java.util.List;
 import javax.management.openmbean.CompositeData;
 

@@ -9,10 +9,10 @@ import io.arewealive.command.Outcome.Pending;
 import io.arewealive.command.Outcome.Refused;
 import io.arewealive.command.Outcome.Unknown;
 import io.arewealive.command.Refusal;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
 import io.arewealive.jmx.open.Shape;
-import io.arewealive.show.Words;
 
 /** The outcome of a command of any type, as open data. */
 public final class OutcomeShape {

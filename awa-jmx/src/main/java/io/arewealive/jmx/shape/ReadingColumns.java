@@ -1,5 +1,6 @@
 package io.arewealive.jmx.shape;
 
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
 import io.arewealive.jmx.open.Shape;
@@ -8,7 +9,6 @@ import io.arewealive.kv.Reading;
 import io.arewealive.kv.Reading.Found;
 import io.arewealive.kv.Reading.NoLeader;
 import io.arewealive.kv.Reading.NoQuorum;
-import io.arewealive.show.Words;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

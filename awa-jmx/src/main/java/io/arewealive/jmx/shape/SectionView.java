@@ -1,10 +1,10 @@
 package io.arewealive.jmx.shape;
 
+import io.arewealive.internal.text.SectionTable;
 import io.arewealive.jmx.open.Once;
 import io.arewealive.jmx.open.Shape;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
-import io.arewealive.text.SectionTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

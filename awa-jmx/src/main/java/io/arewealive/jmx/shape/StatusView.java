@@ -1,5 +1,7 @@
 package io.arewealive.jmx.shape;
 
+import io.arewealive.internal.text.Screen;
+import io.arewealive.internal.text.StatusTable;
 import io.arewealive.jmx.open.Once;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
@@ -7,8 +9,6 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Summary;
-import io.arewealive.text.Screen;
-import io.arewealive.text.StatusTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.arewealive.snmp.mib;
 
 import io.arewealive.check.CheckStatus;
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import java.util.List;
 
 /** Defines {@code awaCheckTable}. */

@@ -2,7 +2,7 @@ package io.arewealive.snmp.mib;
 
 import io.arewealive.event.Event;
 import io.arewealive.internal.AlertDetails;
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,6 +1,6 @@
 package io.arewealive.snmp.mib;
 
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import io.arewealive.status.HealthCheckStatus;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.arewealive.snmp.mib;
 
 import io.arewealive.heartbeat.InstanceStatus;
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import java.util.List;
 
 /** Defines {@code awaInstanceTable}. */

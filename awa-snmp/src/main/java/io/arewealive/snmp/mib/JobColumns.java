@@ -1,7 +1,7 @@
 package io.arewealive.snmp.mib;
 
 import io.arewealive.failover.JobStatus;
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.arewealive.snmp.mib;
 
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import java.util.Optional;
 import java.util.function.Function;
 import org.snmp4j.smi.Variable;

@@ -1,6 +1,6 @@
 package io.arewealive.snmp.mib;
 
-import io.arewealive.show.Column;
+import io.arewealive.internal.show.Column;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.arewealive.snmp.mib;
 
-import io.arewealive.show.Kind;
+import io.arewealive.internal.show.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;

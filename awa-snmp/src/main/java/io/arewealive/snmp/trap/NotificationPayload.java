@@ -8,7 +8,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.internal.AlertDetails;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.mib.NameIndexes;
 import io.arewealive.snmp.mib.NotificationType;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.cli;
 
-import io.arewealive.text.Screen;
+import io.arewealive.internal.text.Screen;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

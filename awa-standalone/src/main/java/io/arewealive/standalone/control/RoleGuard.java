@@ -1,6 +1,6 @@
 package io.arewealive.standalone.control;
 
-import io.arewealive.text.Printable;
+import io.arewealive.internal.text.Printable;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -3,7 +3,7 @@ package io.arewealive.standalone.system;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.core.storage.log.LastStart;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

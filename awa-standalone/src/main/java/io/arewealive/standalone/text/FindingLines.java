@@ -1,9 +1,9 @@
 package io.arewealive.standalone.text;
 
+import io.arewealive.internal.text.Ink;
+import io.arewealive.internal.text.Printable;
 import io.arewealive.standalone.doctor.Finding;
 import io.arewealive.standalone.doctor.Finding.Level;
-import io.arewealive.text.Ink;
-import io.arewealive.text.Printable;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.arewealive.standalone.text;
 
-import io.arewealive.history.History;
-import io.arewealive.history.NodeHistory;
-import io.arewealive.history.Outage;
-import io.arewealive.history.PlacementHistory;
-import io.arewealive.history.PlacementPeriod;
-import io.arewealive.history.PlacementPeriod.Place;
-import io.arewealive.history.Span;
-import io.arewealive.text.Printable;
-import io.arewealive.text.TextTable;
+import io.arewealive.internal.history.History;
+import io.arewealive.internal.history.NodeHistory;
+import io.arewealive.internal.history.Outage;
+import io.arewealive.internal.history.PlacementHistory;
+import io.arewealive.internal.history.PlacementPeriod;
+import io.arewealive.internal.history.PlacementPeriod.Place;
+import io.arewealive.internal.history.Span;
+import io.arewealive.internal.text.Printable;
+import io.arewealive.internal.text.TextTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

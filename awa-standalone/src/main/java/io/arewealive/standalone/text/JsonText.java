@@ -1,7 +1,7 @@
 package io.arewealive.standalone.text;
 
-import io.arewealive.show.Columns;
-import io.arewealive.show.Documents;
+import io.arewealive.internal.show.Columns;
+import io.arewealive.internal.show.Documents;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;

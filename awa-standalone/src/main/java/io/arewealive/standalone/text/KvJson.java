@@ -2,12 +2,12 @@ package io.arewealive.standalone.text;
 
 import static io.arewealive.standalone.text.JsonText.array;
 
+import io.arewealive.internal.show.Words;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvListing;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.Reading;
-import io.arewealive.show.Words;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;

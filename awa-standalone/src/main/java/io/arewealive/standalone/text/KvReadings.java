@@ -1,7 +1,7 @@
 package io.arewealive.standalone.text;
 
+import io.arewealive.internal.show.FailureText;
 import io.arewealive.kv.Reading;
-import io.arewealive.show.FailureText;
 import java.math.BigDecimal;
 import java.time.Duration;
 

@@ -5,7 +5,7 @@ import static io.arewealive.standalone.text.JsonText.objects;
 
 import io.arewealive.event.Event;
 import io.arewealive.failover.LeadershipStatus;
-import io.arewealive.text.Printable;
+import io.arewealive.internal.text.Printable;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.time.Instant;

@@ -4,10 +4,10 @@ import static io.arewealive.standalone.text.JsonText.object;
 import static io.arewealive.standalone.text.JsonText.objects;
 import static io.arewealive.standalone.text.JsonText.text;
 
+import io.arewealive.internal.show.Words;
+import io.arewealive.internal.text.TextTable;
 import io.arewealive.log.LogMember;
 import io.arewealive.log.LogStatus;
-import io.arewealive.show.Words;
-import io.arewealive.text.TextTable;
 import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;

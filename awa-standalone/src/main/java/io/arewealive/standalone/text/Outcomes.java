@@ -1,7 +1,7 @@
 package io.arewealive.standalone.text;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;

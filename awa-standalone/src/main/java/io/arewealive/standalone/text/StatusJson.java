@@ -1,7 +1,7 @@
 package io.arewealive.standalone.text;
 
+import io.arewealive.internal.StatusDocument;
 import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.StatusDocument;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 

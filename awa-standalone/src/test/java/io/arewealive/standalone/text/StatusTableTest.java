@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.health.HealthState;
+import io.arewealive.internal.text.Screen;
+import io.arewealive.internal.text.StatusTable;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -16,8 +18,6 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
-import io.arewealive.text.Screen;
-import io.arewealive.text.StatusTable;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;

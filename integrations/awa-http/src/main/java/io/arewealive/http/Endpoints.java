@@ -3,10 +3,10 @@ package io.arewealive.http;
 import io.arewealive.Awa;
 import io.arewealive.http.metrics.Metrics;
 import io.arewealive.http.page.StatusPage;
-import io.arewealive.status.AnonymousStatus;
+import io.arewealive.internal.AnonymousStatus;
+import io.arewealive.internal.StatusDocument;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
-import io.arewealive.status.StatusDocument;
 import jakarta.json.spi.JsonProvider;
 import java.util.Set;
 

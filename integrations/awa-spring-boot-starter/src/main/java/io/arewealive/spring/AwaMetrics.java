@@ -1,7 +1,7 @@
 package io.arewealive.spring;
 
 import io.arewealive.failover.JobState;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.ProblemCode;

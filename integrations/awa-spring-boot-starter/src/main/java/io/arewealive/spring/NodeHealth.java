@@ -2,8 +2,8 @@ package io.arewealive.spring;
 
 import io.arewealive.Awa;
 import io.arewealive.failover.JobStatus;
-import io.arewealive.show.Words;
-import io.arewealive.status.AnonymousStatus;
+import io.arewealive.internal.AnonymousStatus;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.spi.ApplicationStart;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.arewealive.health.HealthCheck;
 import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthReporter;
 import io.arewealive.health.HealthResult;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -17,7 +17,7 @@ import io.arewealive.kv.KvStats;
 import io.arewealive.kv.KvWatch;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Reading;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

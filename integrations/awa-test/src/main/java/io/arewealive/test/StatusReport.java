@@ -1,10 +1,10 @@
 package io.arewealive.test;
 
 import io.arewealive.core.consensus.health.ClusterHealth;
+import io.arewealive.internal.show.Masking;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
-import io.arewealive.show.Masking;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;

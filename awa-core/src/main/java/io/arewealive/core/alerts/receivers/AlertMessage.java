@@ -6,7 +6,7 @@ import io.arewealive.core.alerts.rules.ElapsedTime;
 import io.arewealive.core.alerts.rules.EndReason;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.Report;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;

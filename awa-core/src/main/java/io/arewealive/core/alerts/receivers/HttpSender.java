@@ -6,7 +6,7 @@ import io.arewealive.core.senders.Webhook;
 import io.arewealive.core.senders.WebhookAccess;
 import io.arewealive.core.senders.WebhookException;
 import io.arewealive.core.settings.ReceiverSettings;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;

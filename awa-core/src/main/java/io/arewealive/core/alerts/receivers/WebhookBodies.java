@@ -1,7 +1,7 @@
 package io.arewealive.core.alerts.receivers;
 
 import io.arewealive.core.alerts.rules.Alert;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.spi.JsonProvider;

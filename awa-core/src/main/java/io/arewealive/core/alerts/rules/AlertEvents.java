@@ -10,7 +10,7 @@ import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.internal.AlertDetails;
 import io.arewealive.internal.SubjectKind;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Instant;

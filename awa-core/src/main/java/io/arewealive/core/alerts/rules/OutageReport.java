@@ -3,7 +3,7 @@ package io.arewealive.core.alerts.rules;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
-import io.arewealive.history.Span;
+import io.arewealive.internal.history.Span;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;

@@ -2,8 +2,8 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
-import io.arewealive.history.Span;
 import io.arewealive.internal.EventTimes;
+import io.arewealive.internal.history.Span;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;

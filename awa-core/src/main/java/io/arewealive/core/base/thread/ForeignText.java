@@ -1,7 +1,7 @@
 package io.arewealive.core.base.thread;
 
-import io.arewealive.show.FailureText;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.FailureText;
+import io.arewealive.internal.show.Masking;
 
 /**
  * Masks texts that AWA did not write, such as exception messages and program output, before they are stored or sent.

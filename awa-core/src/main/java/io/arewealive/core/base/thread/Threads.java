@@ -1,7 +1,7 @@
 package io.arewealive.core.base.thread;
 
 import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;

@@ -504,11 +504,8 @@ public final class NodeMachine {
     private void received(Input.Received in) {
         Optional<String> refusal = outdatedPeers.refusal(in);
         if (refusal.isPresent()) {
-            String sender = context.state()
-                    .table()
-                    .find(in.from())
-                    .map(Node::name)
-                    .orElseGet(() -> "node " + in.from());
+            String sender =
+                    context.state().table().find(in.from()).map(Node::name).orElseGet(() -> "node " + in.from());
             refused(new Input.Refused(sender, refusal.get()));
             return;
         }

@@ -1,8 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
-import io.arewealive.failover.DriverRun;
 import io.arewealive.failover.Takeover;
+import io.arewealive.internal.DriverRun;
 import java.util.Optional;
 
 /** Passes the changes of a leadership to a driver in this process. */

@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.failover.DriverRun;
+import io.arewealive.internal.DriverRun;
 import io.arewealive.status.Problem;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.command;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.operation.TargetSelection;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;

@@ -39,8 +39,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
 
     private CapacityProbe(PartSettings settings, Source source) {
         this.source = source;
-        this.minimum =
-                settings.find("min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
+        this.minimum = settings.find("min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
     }
 
     private static String requireAmount(String minimum) {

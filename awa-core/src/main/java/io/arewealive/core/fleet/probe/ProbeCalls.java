@@ -8,7 +8,7 @@ import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.EOFException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

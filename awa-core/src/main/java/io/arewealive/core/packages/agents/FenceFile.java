@@ -40,8 +40,7 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
                     .orElseThrow(() -> new IOException("it is longer than " + MAX_BYTES + " bytes"));
             return FileOwnerCheck.refusal(file)
                     .map(why -> unusable(file, why))
-                    .orElseGet(() ->
-                            parse(file, SmallFile.decode(bytes).lines().toList()));
+                    .orElseGet(() -> parse(file, SmallFile.decode(bytes).lines().toList()));
         } catch (NoSuchFileException e) {
             return unusable(file, file + " does not exist; create it");
         } catch (AccessDeniedException e) {

@@ -1,6 +1,6 @@
 package io.arewealive.core.packages.agents;
 
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 
 /** An action that a package performs on a resource. */
 public enum ResourceAction {

@@ -6,7 +6,7 @@ import io.arewealive.core.packages.agents.FenceFile;
 import io.arewealive.core.packages.agents.Resource;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.arewealive.core.packages.agents.Resource;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.settings.PackageSettings;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;

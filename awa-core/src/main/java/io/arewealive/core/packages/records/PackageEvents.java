@@ -3,7 +3,7 @@ package io.arewealive.core.packages.records;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageStatus.PackageState;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.arewealive.core.settings.keys;
 
 import io.arewealive.config.Setting;
 import io.arewealive.core.settings.types.Origins;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;

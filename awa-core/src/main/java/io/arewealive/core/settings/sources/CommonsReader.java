@@ -2,7 +2,7 @@ package io.arewealive.core.settings.sources;
 
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.ListText;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.Origins;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.arewealive.core.consensus.step.StoreBatch;
 import io.arewealive.core.consensus.step.StoreImage;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

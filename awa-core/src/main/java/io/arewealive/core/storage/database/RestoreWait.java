@@ -1,6 +1,6 @@
 package io.arewealive.core.storage.database;
 
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.OptionalLong;

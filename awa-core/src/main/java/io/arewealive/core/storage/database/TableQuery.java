@@ -1,6 +1,6 @@
 package io.arewealive.core.storage.database;
 
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

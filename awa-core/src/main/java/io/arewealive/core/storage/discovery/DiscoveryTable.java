@@ -15,7 +15,7 @@ import io.arewealive.core.storage.database.RestoreWait;
 import io.arewealive.core.storage.database.SchemaName;
 import io.arewealive.core.storage.database.TableQuery;
 import io.arewealive.core.storage.pool.Connections;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -5,7 +5,7 @@ import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.PoolEviction;
 import io.arewealive.core.storage.database.WrappedDataSource;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;

@@ -2,7 +2,7 @@ package io.arewealive.core.storage.pool;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.storage.database.LimitedConnection;
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import static io.arewealive.status.Severity.WARNING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.problems.AlertPolicy;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthState;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeKind;
 import java.util.List;

@@ -125,7 +125,8 @@ class ProtocolTest {
         cluster.boot(cluster.host(3));
         cluster.run(Duration.ofSeconds(20));
 
-        assertEquals(List.of("n1", "n2", "n3"), online(cluster.host(1).snapshot().status()));
+        assertEquals(
+                List.of("n1", "n2", "n3"), online(cluster.host(1).snapshot().status()));
     }
 
     private static List<String> online(ClusterStatus status) {

@@ -7,7 +7,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
-import io.arewealive.show.Masking;
+import io.arewealive.internal.show.Masking;
 import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;

@@ -14,7 +14,7 @@ import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.Mailbox;
 import io.arewealive.core.runtime.PendingCalls;
 import io.arewealive.core.runtime.StartupWait;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.arewealive.core.storage.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;

@@ -12,12 +12,12 @@ import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.internal.SubjectKind;
+import io.arewealive.internal.show.Words;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.Reading;
 import io.arewealive.node.Node;
-import io.arewealive.show.Words;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
@@ -100,8 +100,7 @@ public final class KnownPackages {
      * @throws CommandFailed if the package does not stop in time; it is not deleted in that case
      */
     static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout, PackageWait wait) {
-        Outcome outcome =
-                server.packages().change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
+        Outcome outcome = server.packages().change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
         if (!outcome.isDone()) {
             throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
         }

@@ -1,6 +1,7 @@
 package io.arewealive.standalone.command.failover;
 
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.internal.text.SectionTable;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
@@ -9,7 +10,6 @@ import io.arewealive.standalone.client.StatusQueryCommand;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
-import io.arewealive.text.SectionTable;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -112,8 +112,7 @@ final class PackageMoveCommand extends PackageChangeCommand {
             changes.add(PackageChange.ban(name(), target, ban));
         }
         for (PackageChange each : changes) {
-            Outcome outcome =
-                    server.packages().change(server.packages().newCommandId(), each, timeout);
+            Outcome outcome = server.packages().change(server.packages().newCommandId(), each, timeout);
             if (!outcome.isDone()) {
                 shell().say("warning: the previous binding or ban of " + name() + " could not be restored: "
                         + outcome.explain());

@@ -5,13 +5,13 @@ import static io.arewealive.standalone.command.failover.KnownPackages.packages;
 
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.internal.text.SectionTable;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.Section;
-import io.arewealive.text.SectionTable;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

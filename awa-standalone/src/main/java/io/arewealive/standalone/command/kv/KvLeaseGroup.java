@@ -1,6 +1,7 @@
 package io.arewealive.standalone.command.kv;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.internal.text.TextTable;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.KvLease;
 import io.arewealive.kv.KvWrite;
@@ -10,7 +11,6 @@ import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.KvReadings;
-import io.arewealive.text.TextTable;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;

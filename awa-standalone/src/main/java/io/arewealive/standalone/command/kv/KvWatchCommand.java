@@ -1,5 +1,6 @@
 package io.arewealive.standalone.command.kv;
 
+import io.arewealive.internal.text.Printable;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvChange;
@@ -11,7 +12,6 @@ import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.text.Escaped;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.KvJson;
-import io.arewealive.text.Printable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;

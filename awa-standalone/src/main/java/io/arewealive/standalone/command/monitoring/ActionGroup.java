@@ -1,6 +1,7 @@
 package io.arewealive.standalone.command.monitoring;
 
 import io.arewealive.heartbeat.ActionStatus;
+import io.arewealive.internal.text.SectionTable;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
@@ -11,7 +12,6 @@ import io.arewealive.standalone.client.StatusQueryCommand;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
-import io.arewealive.text.SectionTable;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.arewealive.standalone.command.monitoring;
 
 import io.arewealive.core.fleet.operation.TargetSelection;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.internal.text.SectionTable;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
@@ -10,7 +11,6 @@ import io.arewealive.standalone.client.StatusQueryCommand;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
-import io.arewealive.text.SectionTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;

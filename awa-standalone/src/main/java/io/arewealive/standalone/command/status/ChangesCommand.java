@@ -2,6 +2,7 @@ package io.arewealive.standalone.command.status;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.internal.text.Printable;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.ChangesSince;
 import io.arewealive.node.Node;
@@ -14,7 +15,6 @@ import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.Outcomes;
 import io.arewealive.standalone.text.RecordJson;
-import io.arewealive.text.Printable;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;

@@ -2,13 +2,13 @@ package io.arewealive.standalone.command.status;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
+import io.arewealive.internal.text.Printable;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.RepeatedRequest;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.text.JsonText;
-import io.arewealive.text.Printable;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;

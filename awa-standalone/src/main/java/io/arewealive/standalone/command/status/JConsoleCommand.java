@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.status;
 
-import io.arewealive.show.FailureText;
+import io.arewealive.internal.show.FailureText;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;

@@ -1,6 +1,7 @@
 package io.arewealive.standalone.command.status;
 
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.internal.text.TextTable;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
@@ -12,7 +13,6 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;
-import io.arewealive.text.TextTable;
 import jakarta.json.Json;
 import jakarta.json.JsonValue;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.arewealive.standalone.command.status;
 
 import io.arewealive.core.storage.log.KnownNodes;
+import io.arewealive.internal.text.Screen;
+import io.arewealive.internal.text.StatusTable;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
@@ -16,8 +18,6 @@ import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.StatusJson;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Health;
-import io.arewealive.text.Screen;
-import io.arewealive.text.StatusTable;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;

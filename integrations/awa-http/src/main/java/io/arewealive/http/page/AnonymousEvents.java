@@ -3,7 +3,7 @@ package io.arewealive.http.page;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.internal.AlertDetails;
-import io.arewealive.status.AnonymousStatus;
+import io.arewealive.internal.AnonymousStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.arewealive.http.page;
 
-import io.arewealive.history.NodeHistory;
-import io.arewealive.history.Outage;
-import io.arewealive.history.Span;
+import io.arewealive.internal.history.NodeHistory;
+import io.arewealive.internal.history.Outage;
+import io.arewealive.internal.history.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.arewealive.http.page;
 
-import io.arewealive.text.Printable;
+import io.arewealive.internal.text.Printable;
 import java.util.regex.Pattern;
 
 /**

@@ -4,7 +4,7 @@ import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.arewealive.http.page;
 
-import io.arewealive.history.Outage;
-import io.arewealive.history.Span;
 import io.arewealive.http.page.Past.NodeAvailability;
+import io.arewealive.internal.history.Outage;
+import io.arewealive.internal.history.Span;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;

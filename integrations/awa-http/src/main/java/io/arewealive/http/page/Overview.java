@@ -2,11 +2,11 @@ package io.arewealive.http.page;
 
 import io.arewealive.event.Event;
 import io.arewealive.internal.EventTimes;
-import io.arewealive.show.Words;
+import io.arewealive.internal.Rollout;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
-import io.arewealive.status.Rollout;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.List;

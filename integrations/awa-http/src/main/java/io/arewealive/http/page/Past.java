@@ -1,8 +1,8 @@
 package io.arewealive.http.page;
 
 import io.arewealive.event.Event;
-import io.arewealive.history.Outage;
-import io.arewealive.history.Span;
+import io.arewealive.internal.history.Outage;
+import io.arewealive.internal.history.Span;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.List;

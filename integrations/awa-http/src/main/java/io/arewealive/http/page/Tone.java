@@ -1,6 +1,6 @@
 package io.arewealive.http.page;
 
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Severity;
 
 /**

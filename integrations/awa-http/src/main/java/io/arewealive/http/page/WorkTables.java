@@ -11,7 +11,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.metrics.ExclusiveWork;
 import io.arewealive.http.page.Cards.Row;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
-import io.arewealive.history.History;
-import io.arewealive.history.NodeHistory;
 import io.arewealive.http.ExampleCluster;
+import io.arewealive.internal.history.History;
+import io.arewealive.internal.history.NodeHistory;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;

@@ -18,7 +18,7 @@ import io.arewealive.core.consensus.step.Now;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.RemedyStyle;
+import io.arewealive.spi.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

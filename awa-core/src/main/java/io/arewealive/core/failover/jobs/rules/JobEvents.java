@@ -6,7 +6,7 @@ import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.SubjectKind;
-import io.arewealive.show.Words;
+import io.arewealive.internal.show.Words;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.Map;
