@@ -229,14 +229,11 @@ final class SimHost {
 
     private NodeStatus plainRow(boolean isOnline) {
         return rows.computeIfAbsent(
-                name + isOnline + protocol,
+                name + isOnline,
                 unused -> NodeStatus.COLUMNS.with(
                         NodeStatus.unknown(id, name, address, 7800, Lifetime.PERMANENT, Instant.EPOCH, ""),
-                        Map.of(
-                                "status",
-                                (isOnline ? NodeState.ONLINE : NodeState.OFFLINE).word(),
-                                "protocol",
-                                (long) Protocol.VERSION)));
+                        Map.of("status", (isOnline ? NodeState.ONLINE : NodeState.OFFLINE).word(), "protocol", (long)
+                                Protocol.VERSION)));
     }
 
     void startServer() {

@@ -165,7 +165,7 @@ public final class LeaseKeepAlives implements MachinePart {
     private void requested(Requester requester, List<Long> leases) {
         boolean isLogIdle = context.raft().applied() == context.raft().lastIndex();
         boolean areLeaderships = leases.stream().allMatch(context.state().kv()::holdsLeadership);
-        if (context.isLeader() && isLogIdle && areLeaderships && isSupported() && expiry.restart(leases)) {
+        if (context.isLeader() && isLogIdle && areLeaderships && expiry.restart(leases)) {
             unconfirmed.put(++lastToken, requester);
             context.outbox().toRaft(new RaftInput.Read(lastToken, false));
         } else {
