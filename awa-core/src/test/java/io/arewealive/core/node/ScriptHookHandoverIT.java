@@ -104,6 +104,22 @@ class ScriptHookHandoverIT {
     }
 
     @Test
+    void shutdownAfterAFailedStopBlocksTheHookUntilTheSupervisorHasStoppedIt() throws Exception {
+        Process a = server("2s");
+        awaitFile("a.runs");
+        Awa b = successor("2s");
+        create("a.stop-fails");
+
+        a.getOutputStream().close();
+        a.waitFor();
+
+        Problem problem = awaitBlocked(b);
+        assertTrue(problem.message().contains("shut down after a failed stop"), problem::toString);
+        Files.delete(directory.resolve("a.stop-fails"));
+        awaitFile("b.runs");
+    }
+
+    @Test
     void operatorReleasesAHookWhoseStopExceedsItsTimeout() throws Exception {
         Awa a = first("2s");
         Awa b = successor("2s");

@@ -66,12 +66,15 @@ final class DriverProblems {
     static Problem waitsForStop(
             String hook, Optional<HookRecord> record, String key, boolean isOverdue, Wording wording) {
         String node = record.map(HookRecord::name).orElse("the previous leader");
+        boolean isAbandoned = record.filter(HookRecord::isAbandoned).isPresent();
         return blocked(
                 hook,
                 isOverdue,
-                "it does not start until it has stopped on " + node,
-                "wait, or fix its stop command on " + node + "; if its program is certainly not running there,"
-                        + " release the hook: " + wording.name(Remedies.deleteRecord(key)));
+                "it does not start until it has stopped on " + node
+                        + (isAbandoned ? ", which has shut down after a failed stop" : ""),
+                (isAbandoned ? "fix its stop command, and start " : "wait, or fix its stop command on ") + node
+                        + "; if its program is certainly not running there," + " release the hook: "
+                        + wording.name(Remedies.deleteRecord(key)));
     }
 
     /** Returns the problem of a leader's script hook whose stop supervisor is still stopping an earlier start. */

@@ -67,13 +67,15 @@ final class LeadershipRecords {
                     .put("name", hook.name())
                     .put("token", hook.token())
                     .put("stopLimitMillis", hook.stopLimit().toMillis())
-                    .putIfSet("seal", hook.exitProofDigest()),
+                    .putIfSet("seal", hook.exitProofDigest())
+                    .putIfSet("abandoned", hook.isAbandoned()),
             fields -> new HookRecord(
                     fields.node("node"),
                     fields.text("name"),
                     fields.number("token"),
                     Duration.ofMillis(fields.number("stopLimitMillis")),
-                    fields.text("seal", "")));
+                    fields.text("seal", ""),
+                    fields.flag("abandoned", false)));
 
     private LeadershipRecords() {}
 

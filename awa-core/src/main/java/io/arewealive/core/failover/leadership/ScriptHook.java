@@ -35,7 +35,7 @@ final class ScriptHook implements LocalHook {
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** How long a closing node waits for the deletion of its record, and then for this hook's thread. */
+    /** How long a closing node waits for the last write of its record, and then for this hook's thread. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ControllerContext context;
@@ -155,13 +155,20 @@ final class ScriptHook implements LocalHook {
             if (isStopped) {
                 script.dismissSupervisor();
             }
+            boolean isAbandoning =
+                    isClosed && !isStopped && run.status().problem().isPresent();
             if (takeover.isPresent()) {
                 lead(takeover.get(), self, stored);
+            } else if (isAbandoning) {
+                rules.abandon(self, now()).ifPresent(this::write);
             } else {
                 rules.report(self, isStopped, now()).ifPresent(this::write);
             }
             boolean isRecorded = stored.of(self).isPresent();
-            if (isClosed && !(isStopped && isRecorded && mayDelayClose())) {
+            boolean awaitsWrite = stored.of(self)
+                    .filter(own -> isStopped || (isAbandoning && !own.isAbandoned()))
+                    .isPresent();
+            if (isClosed && !(awaitsWrite && mayDelayClose())) {
                 script.abandon();
                 return;
             }
@@ -198,7 +205,12 @@ final class ScriptHook implements LocalHook {
             return;
         }
         var own = new HookRecord(
-                self, takeover.node(), takeover.token(), stopLimit, script.supervise(takeover, this::permission));
+                self,
+                takeover.node(),
+                takeover.token(),
+                stopLimit,
+                script.supervise(takeover, this::permission),
+                false);
         rules.claim(own, now()).ifPresent(this::write);
         if (rules.mayStart(own)) {
             writeFailure = "";

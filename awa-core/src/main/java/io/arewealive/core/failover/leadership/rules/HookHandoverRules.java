@@ -16,6 +16,8 @@ import java.util.Optional;
  *       record has not changed for its {@linkplain HookRecord#stopLimit stop limit}. The second case covers every node
  *       that cannot report: it may be offline or deleted, or may have restarted without the hook or with an older
  *       version of AWA.
+ *   <li>A node that shuts down after a failed stop marks its record as {@linkplain HookRecord#isAbandoned abandoned}.
+ *       The stop limit does not apply to such a record.
  * </ol>
  *
  * <p>Does no I/O: the record and the time are the input, and writes are the output. Not thread-safe.
@@ -101,7 +103,9 @@ public final class HookHandoverRules {
         boolean isFree = stored.revision() == 0
                 || stored.of(own.node()).isPresent()
                 || hasDigest(provenDigest)
-                || nanos - silentSinceNanos >= stopLimit(own.stopLimit()).toNanos();
+                || (!isAbandoned()
+                        && nanos - silentSinceNanos
+                                >= stopLimit(own.stopLimit()).toNanos());
         return isFree && !mayStart(own)
                 ? unlessJustSent(new Write(stored.revision(), Optional.of(own), own.token()), nanos)
                 : Optional.empty();
@@ -119,6 +123,17 @@ public final class HookHandoverRules {
         }
         rewriteNanos = nextRewrite(own.get(), nanos);
         return unlessJustSent(new Write(stored.revision(), isStopped ? Optional.empty() : own, 0), nanos);
+    }
+
+    /** Returns the write with which a node that shuts down reports that its stop has failed. */
+    public Optional<Write> abandon(NodeId self, long nanos) {
+        return stored.of(self)
+                .filter(own -> !own.isAbandoned())
+                .flatMap(own -> unlessJustSent(new Write(stored.revision(), Optional.of(own.abandoned()), 0), nanos));
+    }
+
+    private boolean isAbandoned() {
+        return stored.record().filter(HookRecord::isAbandoned).isPresent();
     }
 
     /** Returns whether the leader has been waiting for longer than a takeover from an offline node needs. */

@@ -12,5 +12,11 @@ import java.time.Duration;
  * @param stopLimit the lease plus the hook's timeout. A node that is silent for this long counts as stopped
  * @param exitProofDigest the digest of the secret that the hook's stop supervisor sends after it has stopped the
  *     program; empty if the hook has no supervisor
+ * @param isAbandoned whether the node has shut down after a failed stop. Its silence then does not count as a stop
  */
-public record HookRecord(NodeId node, String name, long token, Duration stopLimit, String exitProofDigest) {}
+public record HookRecord(
+        NodeId node, String name, long token, Duration stopLimit, String exitProofDigest, boolean isAbandoned) {
+    HookRecord abandoned() {
+        return new HookRecord(node, name, token, stopLimit, exitProofDigest, true);
+    }
+}

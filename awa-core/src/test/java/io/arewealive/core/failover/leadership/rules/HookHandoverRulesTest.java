@@ -18,9 +18,9 @@ class HookHandoverRulesTest {
     private static final long SECOND = 1_000_000_000;
     private static final Duration LIMIT = Duration.ofSeconds(12);
     private static final NodeId SELF = new NodeId(new UUID(0, 1));
-    private static final HookRecord OWN = new HookRecord(SELF, "b", 8, LIMIT, "own");
+    private static final HookRecord OWN = new HookRecord(SELF, "b", 8, LIMIT, "own", false);
     private static final HookRecord OTHER =
-            new HookRecord(new NodeId(new UUID(0, 2)), "a", 7, Duration.ofSeconds(32), "other");
+            new HookRecord(new NodeId(new UUID(0, 2)), "a", 7, Duration.ofSeconds(32), "other", false);
 
     private final HookHandoverRules rules = new HookHandoverRules(0);
 
@@ -70,6 +70,26 @@ class HookHandoverRulesTest {
     }
 
     @Test
+    void silenceOfANodeThatLeftAfterAFailedStopProvesNothing() {
+        assertEquals(Optional.empty(), lead(5, OTHER.abandoned(), 0));
+        assertEquals(Optional.empty(), lead(5, OTHER.abandoned(), 3_600));
+
+        rules.processEnded("other");
+        assertEquals(claim(5), lead(5, OTHER.abandoned(), 3_600));
+    }
+
+    @Test
+    void abandonsOnlyItsOwnRecordAndDeletesItAfterALaterStop() {
+        follow(4, OTHER, false, 0);
+        assertEquals(Optional.empty(), rules.abandon(SELF, 0));
+
+        lead(5, OWN, 0);
+        assertEquals(Optional.of(new Write(5, Optional.of(OWN.abandoned()), 0)), rules.abandon(SELF, 0));
+
+        assertEquals(Optional.of(new Write(6, Optional.empty(), 0)), follow(6, OWN.abandoned(), true, 1));
+    }
+
+    @Test
     void silenceDoesNotCountWhileWritesFail() {
         lead(5, OTHER, 0);
         assertEquals(claim(5), lead(5, OTHER, 32));
@@ -89,12 +109,12 @@ class HookHandoverRulesTest {
         rules.processEnded("other");
 
         assertEquals(claim(5), lead(5, OTHER, 0));
-        assertEquals(Optional.empty(), lead(6, new HookRecord(OTHER.node(), "a", 7, LIMIT, ""), 1));
+        assertEquals(Optional.empty(), lead(6, new HookRecord(OTHER.node(), "a", 7, LIMIT, "", false), 1));
     }
 
     @Test
     void doesNotWaitForItsOwnEarlierRecord() {
-        assertEquals(claim(5), lead(5, new HookRecord(SELF, "b", 3, LIMIT, "earlier"), 0));
+        assertEquals(claim(5), lead(5, new HookRecord(SELF, "b", 3, LIMIT, "earlier", false), 0));
     }
 
     @Test
