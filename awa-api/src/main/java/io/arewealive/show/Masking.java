@@ -33,6 +33,8 @@ public final class Masking {
                     // Also in PGPASSWORD=, and in a URL that is itself URL-encoded; not if it is already masked.
                     "(passw(?:or)?d\\d?(?:=|%3D))(?!\\*{3})" + valueUntil(""),
                     "(\\bpwd=)(?!\\*{3})" + valueUntil(";"),
+                    // YAML, or a header. MySQL's "using password: YES" contains no password.
+                    "((?<!using )passw(?:or)?d: {1,8}+)(?!\\*{3})" + valueUntil(""),
                     // A member of a JSON object. The value keeps its quotes.
                     "((?:passw(?:or)?d|pwd)\"\\s{0,8}+:\\s{0,8}+\")(?:[^\"\\\\\\n]|\\\\.){1,256}+(?=\")",
                     // The same in a JSON document that is itself a JSON string.

@@ -49,7 +49,8 @@ class MaskingTest {
         {"dbPassword" : "p"}               | {"dbPassword" : "******"}
         {"e":"{\\"password\\":\\"p\\"}"}   | {"e":"{\\"password\\":\\"******\\"}"}
         {"password":null}                  | {"password":null}
-        denied (using password: YES)       | denied (using password: YES)
+        user: u, password: s3cret          | user: u, password: ******
+            denied (using password: YES)       | denied (using password: YES)
         """)
     void masksPasswordsInConnectionStringsAndJson(String text, String shown) {
         assertEquals(shown, Masking.CREDENTIALS.apply(text));
