@@ -119,10 +119,14 @@ class LauncherBesideApplicationIT {
             awaitStatus(1, "degraded on web-1: 7 orders wait");
 
             first.close();
-            awaitStatus(2, "no application instance is running");
+            awaitStatus(2, "cluster: no application instance is running, so there is no quorum");
+            awaitStatus(2, "no leader, NO QUORUM");
 
             startInstance("web-2", true);
             awaitStatus(0, "web-2");
+
+            databaseServer.stop();
+            awaitStatus(2, "most likely cannot reach their database");
         }
     }
 

@@ -65,6 +65,11 @@ public final class Quorum {
                 : context.raft().membership().allVoters().anyMatch(context.liveness()::isOnline);
     }
 
+    /** Returns true if the quorum needs a database that only other nodes use. */
+    public boolean reliesOnInstances() {
+        return context.raft().membership().usesDatabase() && !hasDatabase();
+    }
+
     private boolean hasDatabase() {
         return context.setup().joinOptions().discovery().isPresent();
     }

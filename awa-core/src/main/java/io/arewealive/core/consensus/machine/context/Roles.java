@@ -4,6 +4,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Role;
+import java.util.Optional;
 
 /** The roles of nodes in the replicated log, as observed by this node. */
 public final class Roles {
@@ -12,7 +13,7 @@ public final class Roles {
 
     public static Role of(MachineContext context, NodeId id) {
         boolean votes = context.raft().membership().isVoter(id);
-        if (votes && context.raft().leader().filter(id::equals).isPresent()) {
+        if (votes && leader(context).filter(id::equals).isPresent()) {
             return Role.LEADER;
         }
         if (votes) {
@@ -22,6 +23,11 @@ public final class Roles {
                 ? context.member().inCluster()
                 : context.peers().factsOf(id).isPresent() || context.liveness().isOnline(id);
         return takesPart ? Role.OBSERVER : Role.NONE;
+    }
+
+    /** Returns the Raft leader to show. An observer remembers a leader that has gone until it hears of the next one. */
+    public static Optional<NodeId> leader(MachineContext context) {
+        return context.raft().leader().filter(id -> context.raft().quorum() || context.isOnline(id));
     }
 
     /** Returns whether a node keeps its vote while it is stopped, because it is expected to return. */

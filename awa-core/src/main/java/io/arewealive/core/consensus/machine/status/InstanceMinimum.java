@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.Quorum;
 import io.arewealive.core.consensus.machine.membership.ApplicationMarker;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 /** Compares the running instances with {@code awa.min-instances}. Called from the node's loop only. */
 record InstanceMinimum(MachineContext context) {
 
+    static final String NONE_RUNNING = "no application instance is running";
+
     private static final int MAX_NAMED = 5;
 
     /**
@@ -30,22 +33,42 @@ record InstanceMinimum(MachineContext context) {
      * @param departed the names of the instances that have gone without a replacement, the latest first
      */
     Optional<Problem> problem(List<NodeStatus> nodes, List<String> departed) {
-        boolean isOfApplication = ApplicationMarker.isSet(context.state())
-                || nodes.stream().anyMatch(node -> node.info().kind() == NodeKind.APPLICATION);
-        List<NodeStatus> instances = nodes.stream()
-                .filter(node -> node.role() != Role.WITNESS)
-                .filter(node -> !isOfApplication || node.info().kind() != NodeKind.SERVER)
-                .toList();
+        List<NodeStatus> instances = instances(nodes);
         long running = instances.stream().filter(InstanceMinimum::isRunning).count();
         int minimum = context.state().replicatedSettings().minInstances();
-        // Without a quorum, this node may be partitioned, so it relies only on stops that it knows of.
-        boolean isCertain = context.raft().quorum() || instances.stream().allMatch(InstanceMinimum::hasStopped);
-        if (isOfApplication && running == 0 && isCertain && context.isInTable()) {
-            return Optional.of(noneRunning(minimum, missing(instances, departed, minimum)));
+        if (isApplicationStopped(nodes)) {
+            // If the quorum has gone with the instances, its problem says so, and already raises an alert.
+            return minimum == 0 && new Quorum(context).reliesOnInstances()
+                    ? Optional.empty()
+                    : Optional.of(noneRunning(minimum, missing(instances, departed, minimum)));
         }
         return running < minimum && context.raft().quorum()
                 ? Optional.of(tooFew(running, minimum, missing(instances, departed, minimum - running)))
                 : Optional.empty();
+    }
+
+    /** Returns true if only servers are left of an application's cluster. */
+    boolean isApplicationStopped(List<NodeStatus> nodes) {
+        if (!isOfApplication(nodes) || !context.isInTable()) {
+            return false;
+        }
+        List<NodeStatus> instances = instances(nodes);
+        // Without a quorum, this node may be partitioned, so it relies only on stops that it knows of.
+        return instances.stream().noneMatch(InstanceMinimum::isRunning)
+                && (context.raft().quorum() || instances.stream().allMatch(InstanceMinimum::hasStopped));
+    }
+
+    private boolean isOfApplication(List<NodeStatus> nodes) {
+        return ApplicationMarker.isSet(context.state())
+                || nodes.stream().anyMatch(node -> node.info().kind() == NodeKind.APPLICATION);
+    }
+
+    private List<NodeStatus> instances(List<NodeStatus> nodes) {
+        boolean isOfApplication = isOfApplication(nodes);
+        return nodes.stream()
+                .filter(node -> node.role() != Role.WITNESS)
+                .filter(node -> !isOfApplication || node.info().kind() != NodeKind.SERVER)
+                .toList();
     }
 
     private static boolean isRunning(NodeStatus node) {
@@ -73,17 +96,17 @@ record InstanceMinimum(MachineContext context) {
     }
 
     private Problem noneRunning(int minimum, String missing) {
-        String message = "no application instance is running";
+
         if (minimum == 0) {
             return new Problem(
                     ProblemCode.TOO_FEW_INSTANCES,
                     Severity.INFO,
                     InstanceProblems.SUBJECT,
-                    message,
+                    NONE_RUNNING,
                     "start the application; to get an alert in this case, set a minimum with: "
                             + context.name(Remedies.changeSetting(ReplicatedSettings.MIN_INSTANCES, "1")));
         }
-        return critical(message + ", " + minimum + " required" + missing, "start the application");
+        return critical(NONE_RUNNING + ", " + minimum + " required" + missing, "start the application");
     }
 
     private Problem tooFew(long running, int minimum, String missing) {

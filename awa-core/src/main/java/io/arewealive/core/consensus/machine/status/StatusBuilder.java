@@ -109,7 +109,7 @@ public final class StatusBuilder {
                 table.hash(),
                 context.isSynced(),
                 quorum.isPresent(),
-                context.raft().leader().map(context::nameOf),
+                Roles.leader(context).map(context::nameOf),
                 context.raft().term(),
                 context.epoch().number(),
                 context.raft().membership().voters().stream()

@@ -45,7 +45,6 @@ public final class StatusProblems {
 
     private static final String CHECK_THIS_NODE = "check this node first: see the problem reported for the network";
 
-    private static final int MAX_ELECTION_TIMEOUTS = 4;
     private static final long STARTUP_GRACE_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final MachineContext context;
@@ -115,7 +114,7 @@ public final class StatusProblems {
     List<Problem> find(List<NodeStatus> all, List<NodeStatus> nodes, List<ZoneStatus> zones, List<Problem> ofHealth) {
         List<Problem> found = new ArrayList<>();
         addLocalProblems(found);
-        addClusterProblems(found, zones);
+        addClusterProblems(found, all, zones);
         if (found.stream().noneMatch(problem -> problem.code() == ProblemCode.NO_QUORUM)) {
             // List stalled writes before the other critical problems, because the message names those problems as its
             // causes.
@@ -225,7 +224,7 @@ public final class StatusProblems {
         }
     }
 
-    private void addClusterProblems(List<Problem> found, List<ZoneStatus> zones) {
+    private void addClusterProblems(List<Problem> found, List<NodeStatus> all, List<ZoneStatus> zones) {
         boolean early = !context.member().isCaughtUp() && context.clock().uptimeNanos() < STARTUP_GRACE_NANOS;
         joinStatus.problem().ifPresent(found::add);
         if (!context.member().inCluster()) {
@@ -236,16 +235,9 @@ public final class StatusProblems {
         }
         if (!quorum.isPresent() && !early) {
             found.add(
-                    quorum.isReachable()
-                            ? noLeader()
-                            : new Problem(
-                                    ProblemCode.NO_QUORUM,
-                                    Severity.CRITICAL,
-                                    "cluster",
-                                    ownMismatch().isPresent()
-                                            ? "no quorum: this node reaches no other voter"
-                                            : quorum.describe(),
-                                    ownMismatch().isPresent() ? CHECK_THIS_NODE : quorumRemedy()));
+                    !quorum.isReachable() && ownMismatch().isPresent()
+                            ? QuorumProblem.critical("no quorum: this node reaches no other voter", CHECK_THIS_NODE)
+                            : new QuorumProblem(context, quorum).of(all));
         } else if (!context.isSynced() && !early && context.member().disk() == DiskState.WORKS) {
             found.add(new Problem(
                     ProblemCode.NODE_BEHIND,
@@ -258,33 +250,6 @@ public final class StatusProblems {
             found.addAll(new ZoneReport(context).hints(zones));
             redundancyReport.databaseProblem().ifPresent(found::add);
         }
-    }
-
-    private String quorumRemedy() {
-        return context.raft().membership().usesDatabase()
-                ? "start the missing nodes or database, or check the database, its connection pool and the network; until then this node cannot write or work"
-                : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost."
-                        + " If they will never return, " + context.name(StartRemedies.recoverQuorum());
-    }
-
-    private Problem noLeader() {
-        long sinceNanos =
-                context.freshness().currentAtNanos().orElse(context.clock().startedNanos());
-        if (context.nanos() - sinceNanos
-                < MAX_ELECTION_TIMEOUTS * context.tuning().raft().electionMax().toNanos()) {
-            return new Problem(
-                    ProblemCode.NO_LEADER,
-                    Severity.WARNING,
-                    "cluster",
-                    "no leader is known at the moment",
-                    "an election usually completes within a second; if this persists, check the logs of the voters");
-        }
-        return new Problem(
-                ProblemCode.NO_QUORUM,
-                Severity.CRITICAL,
-                "cluster",
-                "no quorum: enough voters can be reached, but they elect no leader; they may be unable to vote or to reach each other, or be waiting for a voter that is offline",
-                "for the cause, see " + context.name(Remedies.status()) + " on a voter");
     }
 
     private boolean expectsOthers() {
