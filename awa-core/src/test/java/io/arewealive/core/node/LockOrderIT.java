@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,6 +50,23 @@ class LockOrderIT {
             assertTrue(stopping.failover().tryRun("cleanup", HOUR, token -> {}));
             stopping.close();
             awaiting().until(() -> a.failover().tryLock("cleanup", HOUR).isPresent());
+        }
+    }
+
+    @Test
+    void waitersOfALongerNameDoNotDelayALock(@TempDir Path directory) throws Exception {
+        try (var cluster = new TestCluster(directory, Transport.TCP).withLongTimeout().startAll(Ports.free(), "a")) {
+            Awa a = cluster.node("a");
+            ClusterLock held = a.failover().tryLock("order:42", HOUR).orElseThrow();
+            var waiter = new FutureTask<>(() -> take(a, new CopyOnWriteArrayList<>()));
+            new Thread(waiter).start();
+            awaiting().until(() -> a.keyValue().list("awa/lock-waiter/order:42").orElseThrow().exists());
+
+            assertTrue(a.failover().awaitLock("order:4", HOUR, Duration.ofSeconds(30)).acquired().isPresent());
+
+            assertFalse(waiter.isDone());
+            held.close();
+            assertTrue(waiter.get() > held.token());
         }
     }
 

@@ -20,7 +20,10 @@ public enum DirectoryFit {
 
     /** Compares the log and the lineage of a directory with the table. */
     public static DirectoryFit of(LogOutline own, Optional<Lineage> lineage, DiscoveryView table) {
-        Optional<LogOutline> stored = table.log();
+        return of(own, lineage, table.log(), table.lineage());
+    }
+
+    static DirectoryFit of(LogOutline own, Optional<Lineage> lineage, Optional<LogOutline> stored, Optional<Lineage> tableLineage) {
         if (own.lastIndex() == 0 || stored.isEmpty() || stored.get().epoch().isAfter(own.epoch())) {
             return FITS;
         }
@@ -28,7 +31,7 @@ public enum DirectoryFit {
             return FOREIGN;
         }
         Optional<LogPosition> departure =
-                lineage.flatMap(known -> table.lineage().flatMap(known::departureFrom));
+                lineage.flatMap(known -> tableLineage.flatMap(known::departureFrom));
         if (stored.get().end().isAfter(own.end())) {
             return ofOlderLog(own, stored.get(), departure);
         }
@@ -36,8 +39,8 @@ public enum DirectoryFit {
             return FOREIGN;
         }
         boolean isOtherTable = lineage.isPresent()
-                && table.lineage().isPresent()
-                && lineage.get().mark() != table.lineage().get().mark();
+                && tableLineage.isPresent()
+                && lineage.get().mark() != tableLineage.get().mark();
         // Continuing a log with another table takes an election, and therefore a term that this table has never held.
         boolean wasContinuedElsewhere = isOtherTable
                 && isInLaterTerm(own.end(), stored.get().end())

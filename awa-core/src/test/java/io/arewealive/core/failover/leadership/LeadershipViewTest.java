@@ -82,6 +82,18 @@ class LeadershipViewTest {
         assertEquals(List.of(), problems(true, NodeState.OFFLINE, NodeState.OFFLINE));
     }
 
+    @Test
+    void candidatesOfALongerNameAreNotListed() {
+        var other = new Candidate(id("db-3"), "db-3", 0, false, "", "", "");
+        write(new KvWrite.Set("awa/candidate/report2/" + other.node(), LeadershipRecords.CANDIDATES.write(other), 0));
+
+        assertEquals(
+                List.of(List.of("db-1", "db-2"), List.of("db-3")),
+                shown(true, NodeState.ONLINE, NodeState.ONLINE, NodeState.ONLINE).stream()
+                        .map(LeadershipStatus::candidates)
+                        .toList());
+    }
+
     /** Without a quorum, this node does not notice if another one becomes leader. */
     @Test
     void reportsNoLeaderWithoutQuorum() {
