@@ -107,7 +107,7 @@ def lose_queue() -> None:
 def lose_database() -> None:
     database.stop()
     wait("the check db fails without an alert", lambda: shop.problems().get("health check db") == "info", 90, shop.problems)
-    Step("the database stops").notifies_once("database-unavailable|^AwaNoQuorum", hold=30)
+    Step("the database stops").notifies_once("no quorum|^AwaNoQuorum", hold=30)
     capture_page("database")
     database.start()
     Step("the database returns").recovers()
