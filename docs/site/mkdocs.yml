@@ -104,7 +104,6 @@ nav:
       - jmx.md
       - snmp.md
       - performance.md
-      - upgrade-notes.md
       - glossary.md
       - Project:
           - project/CHANGELOG.md
