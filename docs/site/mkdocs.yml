@@ -1,6 +1,6 @@
 # docs/site/build collects the pages first.
 site_name: AWA
-site_description: Leader election, jobs, failover and monitoring for Java services and servers
+site_description: Cluster membership, health, jobs and leader election for Java services
 docs_dir: ../../target/manual/pages
 site_dir: ../../target/manual/html
 use_directory_urls: false
@@ -25,33 +25,17 @@ markdown_extensions:
   - toc: {permalink: true}
 nav:
   - Home: index.md
-  - Tutorials:
-      - tutorial-monitoring.md
-      - tutorial-spring-boot.md
-      - tutorial-servers.md
-  - Tasks:
-      - Plan:
-          - forming.md
-          - two-nodes.md
-          - zones.md
-          - migration.md
-          - production.md
-      - Applications:
+  - Applications:
+      - Get started:
           - embedding.md
+          - monitoring.md
+          - tutorial-monitoring.md
+          - health.md
           - commons-configuration.md
+      - Spring Boot:
           - spring-boot.md
+          - tutorial-spring-boot.md
           - spring-boot-actuator.md
-          - shedlock.md
-          - Kubernetes: project/samples/kubernetes/README.md
-          - local-development.md
-          - testing.md
-          - runtimes.md
-      - Discovery and database:
-          - discovery.md
-          - dns-discovery.md
-          - connection-pool.md
-          - database-outages.md
-          - database-backup.md
       - Jobs and coordination:
           - jobs.md
           - cron.md
@@ -59,50 +43,76 @@ nav:
           - leadership.md
           - locks.md
           - key-value-store.md
-          - health.md
-      - Servers:
+      - Discovery and database:
+          - discovery.md
+          - dns-discovery.md
+          - connection-pool.md
+          - database-outages.md
+          - database-backup.md
+      - Develop and deploy:
+          - local-development.md
+          - testing.md
+          - Kubernetes: project/samples/kubernetes/README.md
+          - runtimes.md
+      - Migrate:
+          - migration.md
+          - shedlock.md
+  - Servers:
+      - Install:
           - install.md
+          - tutorial-servers.md
           - install-archive.md
           - container.md
-          - uninstall.md
+      - Failover:
           - packages.md
           - virtual-ip.md
           - resources.md
           - fencing.md
           - split-brain.md
           - hooks.md
-      - Monitor:
-          - monitoring.md
-          - monitoring-server.md
-          - nagios.md
-          - zabbix.md
-          - receivers.md
-          - alerts.md
+      - Other services:
           - services.md
           - service-restarts.md
           - service-actions.md
           - machines.md
           - replication.md
           - checks.md
+      - Maintain:
+          - patching.md
+          - uninstall.md
+  - Monitoring:
+      - Monitoring systems:
+          - nagios.md
+          - zabbix.md
+          - monitoring-server.md
+      - Interfaces:
+          - jmx.md
+          - snmp.md
+          - http.md
           - sql-store.md
+      - Alerts and problems:
+          - receivers.md
+          - alerts.md
+          - troubleshooting.md
+  - Every cluster:
+      - Understand:
+          - concepts.md
+          - faq.md
+          - choosing.md
+          - guarantees.md
+      - Plan:
+          - forming.md
+          - two-nodes.md
+          - zones.md
+          - production.md
       - Operate:
           - security.md
           - recovery.md
-          - patching.md
           - upgrading.md
-  - Explanations:
-      - concepts.md
-      - faq.md
-      - choosing.md
-      - guarantees.md
   - Reference:
-      - troubleshooting.md
       - configuration.md
       - commands.md
       - Java API: api/index.html
-      - http.md
-      - jmx.md
-      - snmp.md
       - performance.md
       - glossary.md
       - Project:
