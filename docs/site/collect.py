@@ -9,13 +9,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 CODE_OR_LINK = re.compile(r"^```.*?^```|`[^`\n]*`|\]\(([^)\s:#]+)(#[^)\s]*)?\)", re.M | re.S)
-# The old addresses of pages that were moved or merged redirect to the new ones.
-REDIRECTS = {
-    "design.html": "development/design.html",
-    "database-quorum.html": "development/database-quorum.html",
-    "package-maintenance.html": "patching.html",
-    "tenants.html": "job-operations.html",
-}
 
 
 def place_of(source: Path) -> Path:
@@ -64,9 +57,6 @@ def main(site: Path) -> None:
             sys.exit(f"add {page.name} to both docs/site/mkdocs.yml and docs/index.md")
         collect(page, site)
     shutil.copy(ROOT / "docs/site/manual.css", site)
-    for old, new in REDIRECTS.items():
-        (site / old).write_text(f'<!doctype html><title>Moved</title><script>location.replace("{new}" + location.hash)</script>'
-                                f'<a href="{new}">This page has moved.</a>\n', "utf-8")
 
 
 main(Path(sys.argv[1]))
