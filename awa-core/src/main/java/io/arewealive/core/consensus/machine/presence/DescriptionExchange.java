@@ -50,6 +50,12 @@ public final class DescriptionExchange implements MachinePart {
     /** The monitored peers that have announced changes which this node lacks. */
     private final Map<NodeId, Gap> gaps = new TreeMap<>();
 
+    /**
+     * The peers whose latest facts name an older version. The known version of a restarted voter lags behind its facts,
+     * because it changes only after the voter has answered a ping.
+     */
+    private final Set<NodeId> olderVersions = new HashSet<>();
+
     private Optional<NodeDescription> own = Optional.empty();
     private boolean isOwnDue;
 
@@ -86,6 +92,11 @@ public final class DescriptionExchange implements MachinePart {
     public void factsReceived(NodeId from, long incarnation, NodeFacts facts) {
         if (!context.liveness().isMonitored(from) || !isLatestProcess(from, incarnation)) {
             return;
+        }
+        if (facts.protocol() < Protocol.DESCRIPTIONS) {
+            olderVersions.add(from);
+        } else {
+            olderVersions.remove(from);
         }
         // Withdraw the description of an earlier process, also for the nodes that do not monitor this peer. The new
         // process may run an older version, which never replaces that description.
@@ -181,6 +192,7 @@ public final class DescriptionExchange implements MachinePart {
         Set<NodeId> table = new HashSet<>(context.liveness().nodes());
         table.add(context.self());
         cursors.keySet().retainAll(table);
+        olderVersions.retainAll(table);
         if (directory.retain(table, context.nanos())) {
             cursors.clear();
         }
@@ -200,7 +212,9 @@ public final class DescriptionExchange implements MachinePart {
     private void announce() {
         nextBatchNanos = context.nanos() + BATCH_NANOS;
         for (Update update : directory.announce()) {
-            context.topology().heartbeatReceivers().forEach(node -> context.send(node, update));
+            context.topology().heartbeatReceivers().stream()
+                    .filter(node -> !olderVersions.contains(node))
+                    .forEach(node -> context.send(node, update));
         }
         isOwnDue |= directory
                 .find(context.self())
