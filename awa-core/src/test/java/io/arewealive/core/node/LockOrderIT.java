@@ -1,8 +1,8 @@
 package io.arewealive.core.node;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
@@ -55,14 +55,22 @@ class LockOrderIT {
 
     @Test
     void waitersOfALongerNameDoNotDelayALock(@TempDir Path directory) throws Exception {
-        try (var cluster = new TestCluster(directory, Transport.TCP).withLongTimeout().startAll(Ports.free(), "a")) {
+        try (var cluster =
+                new TestCluster(directory, Transport.TCP).withLongTimeout().startAll(Ports.free(), "a")) {
             Awa a = cluster.node("a");
             ClusterLock held = a.failover().tryLock("order:42", HOUR).orElseThrow();
             var waiter = new FutureTask<>(() -> take(a, new CopyOnWriteArrayList<>()));
             new Thread(waiter).start();
-            awaiting().until(() -> a.keyValue().list("awa/lock-waiter/order:42").orElseThrow().exists());
+            awaiting()
+                    .until(() -> a.keyValue()
+                            .list("awa/lock-waiter/order:42")
+                            .orElseThrow()
+                            .exists());
 
-            assertTrue(a.failover().awaitLock("order:4", HOUR, Duration.ofSeconds(30)).acquired().isPresent());
+            assertTrue(a.failover()
+                    .awaitLock("order:4", HOUR, Duration.ofSeconds(30))
+                    .acquired()
+                    .isPresent());
 
             assertFalse(waiter.isDone());
             held.close();

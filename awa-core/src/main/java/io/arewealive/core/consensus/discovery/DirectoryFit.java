@@ -23,15 +23,15 @@ public enum DirectoryFit {
         return of(own, lineage, table.log(), table.lineage());
     }
 
-    static DirectoryFit of(LogOutline own, Optional<Lineage> lineage, Optional<LogOutline> stored, Optional<Lineage> tableLineage) {
+    static DirectoryFit of(
+            LogOutline own, Optional<Lineage> lineage, Optional<LogOutline> stored, Optional<Lineage> tableLineage) {
         if (own.lastIndex() == 0 || stored.isEmpty() || stored.get().epoch().isAfter(own.epoch())) {
             return FITS;
         }
         if (stored.get().epoch().isRivalOf(own.epoch())) {
             return FOREIGN;
         }
-        Optional<LogPosition> departure =
-                lineage.flatMap(known -> tableLineage.flatMap(known::departureFrom));
+        Optional<LogPosition> departure = lineage.flatMap(known -> tableLineage.flatMap(known::departureFrom));
         if (stored.get().end().isAfter(own.end())) {
             return ofOlderLog(own, stored.get(), departure);
         }

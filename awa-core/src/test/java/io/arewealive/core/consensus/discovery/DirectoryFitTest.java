@@ -1,11 +1,12 @@
 package io.arewealive.core.consensus.discovery;
 
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import java.util.List;
+
 import io.arewealive.core.consensus.raft.Epoch;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 /** A data directory meets the table whose log it shared up to index 10, in term 1. */
 class DirectoryFitTest {
     private static final Lineage TABLE = new Lineage(1);
