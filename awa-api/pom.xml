@@ -27,33 +27,6 @@
           <legacyMode>false</legacyMode>
           <sourceFileExcludes combine.self="override"/>
           <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
-          <!-- docs/site/build has the same groups. -->
-          <groups>
-            <group>
-              <title>Membership and health</title>
-              <packages>io.arewealive:io.arewealive.status:io.arewealive.health:io.arewealive.event</packages>
-            </group>
-            <group>
-              <title>Jobs, leader election and locks</title>
-              <packages>io.arewealive.failover</packages>
-            </group>
-            <group>
-              <title>Shared data and configuration</title>
-              <packages>io.arewealive.kv:io.arewealive.ask:io.arewealive.config:io.arewealive.command:io.arewealive.part</packages>
-            </group>
-            <group>
-              <title>Cluster administration</title>
-              <packages>io.arewealive.node:io.arewealive.log:io.arewealive.maintenance</packages>
-            </group>
-            <group>
-              <title>Monitoring other services</title>
-              <packages>io.arewealive.heartbeat:io.arewealive.check:io.arewealive.exec</packages>
-            </group>
-            <group>
-              <title>Extensions and frameworks</title>
-              <packages>io.arewealive.spi</packages>
-            </group>
-          </groups>
         </configuration>
       </plugin>
       <plugin>
