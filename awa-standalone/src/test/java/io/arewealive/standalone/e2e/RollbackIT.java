@@ -2,6 +2,7 @@ package io.arewealive.standalone.e2e;
 
 import static io.arewealive.standalone.e2e.RollbackWorkload.eventually;
 import static io.arewealive.standalone.e2e.RollbackWorkload.run;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -135,6 +136,7 @@ class RollbackIT {
                 replaceAll(starter, previous, isRolling, midway);
 
                 nodes.forEach(workload::assertIntact);
+                nodes.forEach(node -> assertFalse(node.log().contains("unknown message number"), node::log));
                 workload.assertProgress(first);
             }
             workload.finish(first);
