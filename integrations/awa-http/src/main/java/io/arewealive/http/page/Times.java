@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.stream.Stream;
 
 /**
  * Formats times. Times are rendered in UTC; the page script converts them to the reader's time zone and keeps relative
@@ -27,13 +28,15 @@ final class Times {
     }
 
     /**
-     * Appends a message. If AWA has written one of the given times into the message, that time is formatted like all
-     * other times. Text after the first colon is never changed, because it may come from a user.
+     * Appends a message. If AWA has written one of the given times into the message, exactly or in whole seconds,
+     * that time is formatted like all other times. Text after the first colon is never changed, because it may come from a user.
      */
     static Element addMessage(Element parent, String message, Collection<Instant> times) {
         int quote = message.indexOf(": ");
         String ownText = quote < 0 ? message : message.substring(0, quote);
-        for (Instant time : times) {
+        for (Instant time : times.stream()
+                .flatMap(each -> Stream.of(each, each.truncatedTo(ChronoUnit.SECONDS)))
+                .toList()) {
             String written = " " + time;
             int start = ownText.indexOf(written);
             if (start >= 0) {

@@ -264,6 +264,16 @@ class StatusPageTest {
     }
 
     @Test
+    void formatsATimeThatItsMessageGivesInWholeSeconds() {
+        Instant lost = Instant.parse("2026-08-20T08:00:00.348Z");
+
+        Element shown =
+                Times.addMessage(new Element("p"), "lost at 2026-08-20T08:00:00Z: process ended", List.of(lost));
+
+        assertContains(shown.toString(), ">2026-08-20 08:00:00 UTC</time>");
+    }
+
+    @Test
     void headlineOfAFailingJobNamesTheJobAndTheCause() {
         var cluster = new ExampleCluster(3);
         cluster.add(new Problem(
