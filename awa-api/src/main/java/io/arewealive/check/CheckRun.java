@@ -14,9 +14,13 @@ import java.util.List;
  */
 public record CheckRun(String id, List<String> waiting, List<CheckResult> results) {
 
-    /** @hidden The columns of this record except the results. */
+    /**
+     * The columns of this record except the results.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<CheckRun> COLUMNS = new Columns<>(
             "CheckRun",
             "The progress of a check run.",

@@ -32,9 +32,13 @@ public record CheckStatus(
         Optional<String> cause,
         Optional<Instant> first) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<CheckStatus> COLUMNS = new Columns<>(
             "Check",
             "The latest result of a scheduled check on a node.",

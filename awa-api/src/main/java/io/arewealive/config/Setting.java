@@ -16,9 +16,13 @@ import java.util.List;
  * @param description one sentence
  */
 public record Setting(String key, String value, String origin, boolean clusterWide, String description) {
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Setting> COLUMNS = new Columns<>(
             "Setting",
             "A setting and its effective value.",

@@ -32,9 +32,13 @@ public record Event(
         String message,
         Map<String, String> details) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Event> COLUMNS = new Columns<>(
             "Event",
             "An event.",

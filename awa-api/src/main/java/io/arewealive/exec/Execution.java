@@ -44,9 +44,13 @@ public record Execution(
         NOT_BEGUN
     }
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Execution> COLUMNS = new Columns<>(
             "Execution",
             "An external program that the node has run.",

@@ -17,9 +17,13 @@ import java.util.Optional;
  */
 public record NamedCommand(String id, List<String> argv, Optional<String> user, Duration timeout) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<NamedCommand> COLUMNS = new Columns<>(
             "NamedCommand",
             "A command that the node's own configuration allows.",

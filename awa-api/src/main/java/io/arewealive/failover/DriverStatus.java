@@ -38,9 +38,13 @@ public record DriverStatus(
         STOPPED
     }
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<DriverStatus> COLUMNS = new Columns<>(
             "Driver",
             "A driver that follows a leadership on the reporting node.",

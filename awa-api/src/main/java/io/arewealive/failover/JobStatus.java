@@ -28,9 +28,13 @@ public record JobStatus(
         Optional<Instant> next,
         Optional<Instant> lastSuccess,
         Optional<String> problem) {
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<JobStatus> COLUMNS = new Columns<>(
             "Job",
             "A scheduled job.",

@@ -33,9 +33,13 @@ public record LeadershipStatus(
     /** The leadership that every cluster has: its master. */
     public static final String MASTER = "master";
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<LeadershipStatus> COLUMNS = new Columns<>(
             "Leadership",
             "A leadership and its current leader. At most one node of the cluster holds a leadership.",

@@ -17,9 +17,13 @@ import java.util.Optional;
  */
 public record LockStatus(String name, Optional<String> holder, Optional<Instant> since, long token) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<LockStatus> COLUMNS = new Columns<>(
             "Lock",
             "A lock that is held.",

@@ -65,9 +65,13 @@ public record PackageStatus(
         }
     }
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<PackageStatus> COLUMNS = new Columns<>(
             "Package",
             "A failover package, which runs on one node at a time and moves to another when necessary.",

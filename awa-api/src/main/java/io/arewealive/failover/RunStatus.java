@@ -30,9 +30,13 @@ public record RunStatus(
         Instant began,
         OptionalLong durationMillis,
         Optional<String> message) {
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<RunStatus> COLUMNS = new Columns<>(
             "Run",
             "One attempt to run a job.",

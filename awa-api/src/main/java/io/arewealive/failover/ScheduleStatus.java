@@ -57,9 +57,13 @@ public record ScheduleStatus(
         UNKNOWN
     }
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<ScheduleStatus> COLUMNS = new Columns<>(
             "Schedule",
             "The last run of a scheduled job. Each scheduled run executes once in the cluster.",

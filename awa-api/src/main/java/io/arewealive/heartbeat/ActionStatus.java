@@ -46,9 +46,13 @@ public record ActionStatus(
         UNKNOWN
     }
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<ActionStatus> COLUMNS = new Columns<>(
             "Action",
             "A pending action on a service or an instance.",

@@ -34,9 +34,13 @@ public record InstanceStatus(
         List<String> actions)
         implements Condition {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<InstanceStatus> COLUMNS = new Columns<>(
             "Instance",
             "An instance that services run on.",

@@ -43,9 +43,13 @@ public record ServiceStatus(
         Optional<Instant> first)
         implements Condition {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<ServiceStatus> COLUMNS = new Columns<>(
             "Service",
             "A monitored service.",

@@ -15,9 +15,13 @@ import java.util.List;
  * @param owner who requested it
  */
 public record KvLease(long lease, Duration timeToLive, int keys, String owner) {
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<KvLease> COLUMNS = new Columns<>(
             "Lease",
             "An active lease.",

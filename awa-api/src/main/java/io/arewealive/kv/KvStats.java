@@ -18,9 +18,13 @@ import java.util.List;
  * @param lastLease the number of the newest lease, which is the greatest token so far
  */
 public record KvStats(long revision, long floor, int keys, long bytes, long maxBytes, int leases, long lastLease) {
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<KvStats> COLUMNS = new Columns<>(
             "KeyValueStats",
             "Statistics of the key-value store as known to one node.",

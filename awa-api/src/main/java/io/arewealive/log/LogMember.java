@@ -39,9 +39,13 @@ public record LogMember(
         OptionalLong lag,
         Optional<Instant> lastContact) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<LogMember> COLUMNS = new Columns<>(
             "LogMember",
             "A node and its role in the replicated log.",

@@ -37,9 +37,13 @@ public record LogStatus(
         List<LogMember> members,
         LogDisk disk) {
 
-    /** @hidden The columns of this record except the members, which are empty in a status that is read from columns. */
+    /**
+     * The columns of this record except the members, which are empty in a status that is read from columns.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<LogStatus> COLUMNS = new Columns<>(
             "LogStatus",
             "The status of the replicated log as observed by one node.",

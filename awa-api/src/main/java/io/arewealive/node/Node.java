@@ -33,9 +33,13 @@ public record Node(
         boolean claimed,
         boolean pinned) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Node> COLUMNS = new Columns<>(
             "Node",
             "An entry of the node table.",

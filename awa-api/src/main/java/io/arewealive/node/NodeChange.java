@@ -37,9 +37,13 @@ public record NodeChange(
         ChangeHash previousHash,
         ChangeHash hash) {
 
-    /** @hidden The columns of this record, followed by the columns of the changed entry. */
+    /**
+     * The columns of this record, followed by the columns of the changed entry.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<NodeChange> COLUMNS =
             new Columns<>("NodeChange", "One numbered change of the node table.", columns(), NodeChange::read);
 

@@ -19,9 +19,13 @@ import java.util.Optional;
  */
 public record Attendance(String node, Optional<Takeover> takeover, Duration valid, Duration waited) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Attendance> COLUMNS = new Columns<>(
             "Attendance",
             "The response of a node to a driver in another process.",

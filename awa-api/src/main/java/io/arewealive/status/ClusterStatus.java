@@ -64,9 +64,13 @@ public record ClusterStatus(
         List<Problem> problems,
         Sections sections) {
 
-    /** @hidden The columns of this record. Nodes, problems and sections have no columns, so they are empty in a status that is read from columns. */
+    /**
+     * The columns of this record. Nodes, problems and sections have no columns, so they are empty in a status that is read from columns.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<ClusterStatus> COLUMNS = new Columns<>(
             "ClusterStatus",
             "The status of the cluster as observed by one node at one moment.",

@@ -22,9 +22,13 @@ import java.util.List;
 public record HealthCheckStatus(
         String name, String node, HealthState state, Severity severity, boolean essential, Instant since, String text) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<HealthCheckStatus> COLUMNS = new Columns<>(
             "HealthCheck",
             "The latest result of a health check on one node.",

@@ -72,9 +72,13 @@ public record NodeStatus(
         Optional<Instant> reportedAt,
         NodeInfo info) {
 
-    /** @hidden The columns of this record, used by MBeans, AWA-MIB, JSON, tables and messages between nodes. */
+    /**
+     * The columns of this record, used by MBeans, AWA-MIB, JSON, tables and messages between nodes.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<NodeStatus> COLUMNS = new Columns<>(
             "NodeStatus",
             "The status of a node as observed by the reporting node.",

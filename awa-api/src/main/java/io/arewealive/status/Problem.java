@@ -16,9 +16,13 @@ import java.util.List;
  */
 public record Problem(ProblemCode code, Severity severity, String subject, String message, String remedy) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Problem> COLUMNS = new Columns<>(
             "Problem",
             "A problem with its remedy.",

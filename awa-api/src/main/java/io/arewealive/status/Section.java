@@ -172,9 +172,13 @@ public final class Section<T> {
         return description;
     }
 
-    /** @hidden Returns the columns of its rows. */
+    /**
+     * Returns the columns of its rows.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public Columns<T> columns() {
         return columns;
     }

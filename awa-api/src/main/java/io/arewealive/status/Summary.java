@@ -18,9 +18,13 @@ import java.util.List;
  */
 public record Summary(int total, int online, int suspect, int offline, int left, int unknown) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<Summary> COLUMNS = new Columns<>(
             "Summary",
             "The number of nodes in each state.",

@@ -20,9 +20,13 @@ import java.util.List;
 public record ZoneStatus(
         String name, List<String> nodes, List<String> voters, boolean essential, List<String> dependsOn) {
 
-    /** @hidden The columns of this record. */
+    /**
+     * The columns of this record.
+     *
+     * @hidden
+     */
     @Internal
-    @SuppressWarnings("exports") // only for the modules of AWA
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for the modules of AWA; javadoc allows the tag here
     public static final Columns<ZoneStatus> COLUMNS = new Columns<>(
             "Zone",
             "Nodes that may fail together.",
