@@ -50,11 +50,8 @@ public final class DescriptionExchange implements MachinePart {
     /** The monitored peers that have announced changes which this node lacks. */
     private final Map<NodeId, Gap> gaps = new TreeMap<>();
 
-    /**
-     * The peers whose latest facts name an older version. The known version of a restarted voter lags behind its facts,
-     * because it changes only after the voter has answered a ping.
-     */
-    private final Set<NodeId> olderVersions = new HashSet<>();
+    /** For each monitored peer, the latest process that has reported a protocol version with descriptions. */
+    private final Map<NodeId, Long> capableProcesses = new HashMap<>();
 
     private Optional<NodeDescription> own = Optional.empty();
     private boolean isOwnDue;
@@ -93,10 +90,8 @@ public final class DescriptionExchange implements MachinePart {
         if (!context.liveness().isMonitored(from) || !isLatestProcess(from, incarnation)) {
             return;
         }
-        if (facts.protocol() < Protocol.DESCRIPTIONS) {
-            olderVersions.add(from);
-        } else {
-            olderVersions.remove(from);
+        if (facts.protocol() >= Protocol.DESCRIPTIONS) {
+            capableProcesses.put(from, incarnation);
         }
         // Withdraw the description of an earlier process, also for the nodes that do not monitor this peer. The new
         // process may run an older version, which never replaces that description.
@@ -192,7 +187,7 @@ public final class DescriptionExchange implements MachinePart {
         Set<NodeId> table = new HashSet<>(context.liveness().nodes());
         table.add(context.self());
         cursors.keySet().retainAll(table);
-        olderVersions.retainAll(table);
+        capableProcesses.keySet().retainAll(table);
         if (directory.retain(table, context.nanos())) {
             cursors.clear();
         }
@@ -213,7 +208,7 @@ public final class DescriptionExchange implements MachinePart {
         nextBatchNanos = context.nanos() + BATCH_NANOS;
         for (Update update : directory.announce()) {
             context.topology().heartbeatReceivers().stream()
-                    .filter(node -> !olderVersions.contains(node))
+                    .filter(this::canDecode)
                     .forEach(node -> context.send(node, update));
         }
         isOwnDue |= directory
@@ -221,6 +216,20 @@ public final class DescriptionExchange implements MachinePart {
                 .map(Published::description)
                 .filter(shown -> !shown.equals(shown.withProofsOf(directory.descriptions())))
                 .isPresent();
+    }
+
+    /**
+     * Returns false if a monitored peer may have been rolled back since it last reported its version. A peer that is
+     * skipped needlessly fetches what it has missed.
+     */
+    private boolean canDecode(NodeId node) {
+        return !context.liveness().isMonitored(node)
+                || context.liveness()
+                        .peer(node)
+                        .filter(peer -> peer.isExpected() && !peer.isClosed())
+                        .map(Peer::incarnation)
+                        .filter(running -> running.equals(capableProcesses.get(node)))
+                        .isPresent();
     }
 
     private void fetch() {
