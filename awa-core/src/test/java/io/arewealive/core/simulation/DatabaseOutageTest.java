@@ -201,7 +201,8 @@ class DatabaseOutageTest {
                     List.of(),
                     0,
                     "-",
-                    QuorumSetting.MIXED);
+                    QuorumSetting.MIXED,
+                    false);
             var run = new Run(seed, plan);
             run.simulation.run(
                     () -> {

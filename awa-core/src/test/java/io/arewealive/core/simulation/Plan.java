@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param protocol the version that about half of the processes report
  * @param zones as in {@link LocalCluster#zones}
  * @param faultMillis the mean time between faults
+ * @param changesQuorum whether about half of the processes start with {@code awa.discovery.quorum=instances} instead
  */
 record Plan(
         int size,
@@ -28,7 +29,8 @@ record Plan(
         List<Faults.Kind> faults,
         int faultMillis,
         String zones,
-        QuorumSetting quorum) {
+        QuorumSetting quorum,
+        boolean changesQuorum) {
     enum Discovery {
         FIRST,
         LIST,
@@ -68,7 +70,10 @@ record Plan(
                         QuorumSetting.MIXED,
                         QuorumSetting.DATABASE)
                 : QuorumSetting.INSTANCES;
-        boolean keepsRecords = !faults.contains(Faults.Kind.DATABASE_RESTORE) && quorum != QuorumSetting.INSTANCES;
+        boolean changesQuorum =
+                protocol < Protocol.VERSION && quorum != QuorumSetting.INSTANCES && random.nextBoolean();
+        boolean keepsRecords =
+                !faults.contains(Faults.Kind.DATABASE_RESTORE) && quorum != QuorumSetting.INSTANCES && !changesQuorum;
         // Both are exceptions in docs/guarantees.md: a new cluster knows no earlier run, and clocks can end a lock.
         work.removeIf(each -> each == Work.PACKAGES && hasDatabase && !keepsRecords);
         work.removeIf(each -> each == Work.LOCKS && faults.contains(Faults.Kind.CLOCK_JUMP));
@@ -85,7 +90,8 @@ record Plan(
                 faults,
                 any(random, 300, 700, 1_500, 3_000),
                 size > 3 ? any(random, "-", "-", "aabc", "aabbc", "ab", "aab-") : "-",
-                quorum);
+                quorum,
+                changesQuorum);
     }
 
     /** Returns the same cluster and faults without work, which takes most of the time of a run. */
@@ -102,7 +108,8 @@ record Plan(
                 faults,
                 faultMillis,
                 zones,
-                quorum);
+                quorum,
+                changesQuorum);
     }
 
     /** Returns whether the cluster is small, and depends on a database or a tie-breaker. These protocols are AWA's own. */
@@ -112,7 +119,7 @@ record Plan(
 
     /** Returns whether all processes want the database in the quorum. */
     boolean reliesOnDatabase() {
-        return quorum != QuorumSetting.INSTANCES;
+        return quorum != QuorumSetting.INSTANCES && !changesQuorum;
     }
 
     @SafeVarargs

@@ -1,6 +1,7 @@
 package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.step.Input;
@@ -138,6 +139,9 @@ final class Simulation extends World {
         trace.print(host, "starts as " + host.self.name());
         Faults.repairDisk(host);
         host.protocol = Plan.any(random, plan.protocol(), Protocol.VERSION);
+        if (plan.changesQuorum()) {
+            cluster.database.orElseThrow().quorum = Plan.any(random, plan.quorum(), QuorumSetting.INSTANCES);
+        }
         cluster.boot(host);
         cluster.deliver(host, new Input.OwnAddresses(Set.of(host.toString())));
         processes.put(host, new NodeProcess(this, host));
