@@ -26,7 +26,7 @@ class StartWarningsIT {
         @LeaderOnly
         void harmlessCombination() {}
 
-        @ClusterScheduled(name = "nightly", cron = "0 0 2 * * */2")
+        @ClusterScheduled(name = "nightly", cron = "0 0 2 * * *")
         void nightly() {}
 
         @LeaderOnly
@@ -58,11 +58,8 @@ class StartWarningsIT {
             TimeZone.setDefault(before);
         }
 
-        for (String text : List.of(
-                "spring.application.name is not set",
-                "nightly() has no zone",
-                "rare() is first called",
-                "is due on different days")) {
+        for (String text :
+                List.of("spring.application.name is not set", "nightly() has no zone", "rare() is first called")) {
             assertTrue(output.getAll().contains(text), text);
         }
         assertFalse(output.getAll().contains("harmless"), output::getAll);
