@@ -300,6 +300,7 @@ public final class NodeMachine {
         if (context.discovery().isSilent()) {
             effects.removeIf(effect -> effect instanceof Effect.Send || effect instanceof Effect.Broadcast);
         }
+        effects.removeIf(outdatedPeers::isToRefusedPeer);
         return effects;
     }
 

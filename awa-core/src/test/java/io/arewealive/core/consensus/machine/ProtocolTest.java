@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -110,6 +111,7 @@ class ProtocolTest {
 
         ClusterStatus status = cluster.host(1).snapshot().status();
         assertEquals(List.of("n1", "n2"), online(status));
+        assertFalse(online(cluster.host(3).snapshot().status()).contains("n1"), "n3 must not count on the others");
         Problem refusal = status.problems().stream()
                 .filter(each -> each.code() == ProblemCode.MESSAGES_REFUSED)
                 .findFirst()

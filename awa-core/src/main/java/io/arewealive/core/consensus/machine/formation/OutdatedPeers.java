@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.formation;
 
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
@@ -28,10 +29,17 @@ public final class OutdatedPeers {
     /** Returns why the message must be refused; empty unless its sender has reported an unsupported version. */
     public Optional<String> refusal(Input.Received in) {
         factsIn(in.message().withoutEpoch()).ifPresent(facts -> reported(in, facts));
-        Outdated known = byNode.get(in.from());
-        return known != null && known.incarnation() == in.incarnation()
-                ? Optional.of(known.reason())
-                : Optional.empty();
+        return Optional.ofNullable(byNode.computeIfPresent(
+                        in.from(), (node, known) -> known.incarnation() == in.incarnation() ? known : null))
+                .map(Outdated::reason);
+    }
+
+    /**
+     * Returns true if the effect is a message to a refused peer. Such a peer must not show this node as online, because
+     * it cannot count on this node's vote.
+     */
+    public boolean isToRefusedPeer(Effect effect) {
+        return effect instanceof Effect.Send send && byNode.containsKey(send.to());
     }
 
     private void reported(Input.Received in, NodeFacts facts) {
