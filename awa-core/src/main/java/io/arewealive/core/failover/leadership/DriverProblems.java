@@ -71,8 +71,8 @@ final class DriverProblems {
                 hook,
                 isOverdue,
                 "it does not start until it has stopped on " + node
-                        + (isAbandoned ? ", which has shut down after a failed stop" : ""),
-                (isAbandoned ? "fix its stop command, and start " : "wait, or fix its stop command on ") + node
+                        + (isAbandoned ? ", which had shut down after a failed stop" : ""),
+                "wait, or fix its stop command on " + node + (isAbandoned ? ", and start that node if it is down" : "")
                         + "; if its program is certainly not running there," + " release the hook: "
                         + wording.name(Remedies.deleteRecord(key)));
     }
