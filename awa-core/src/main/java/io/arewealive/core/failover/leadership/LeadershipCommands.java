@@ -27,6 +27,9 @@ public final class LeadershipCommands {
     public static Command command(LeadershipDecision.Write write) {
         if (write instanceof LeadershipDecision.Claim claim) {
             return claim(claim);
+        } else if (write instanceof LeadershipDecision.ClaimEach each) {
+            return new Command.WriteEach(
+                    each.claims().stream().map(LeadershipCommands::claim).toList());
         } else if (write instanceof LeadershipDecision.Renew renew) {
             return together(
                     renew.leases().stream().<KvWrite>map(KvWrite.Renew::new).toList());
@@ -77,7 +80,7 @@ public final class LeadershipCommands {
                 held.lease());
     }
 
-    private static Command claim(LeadershipDecision.Claim claim) {
+    private static Command.WriteAndPublish claim(LeadershipDecision.Claim claim) {
         String key = LeadershipRecords.HOLDERS.key(claim.name());
         KvValue holder = LeadershipRecords.HOLDERS.write(claim.holder());
         String leader = claim.holder().name();

@@ -31,6 +31,7 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     private final AwaConfig own;
     private final LeaseTiming ownTiming;
     private final boolean isOwnTheDefault;
+    private final boolean ownLeavesChoice;
     private Map<String, String> settings = Map.of();
     private LeaseTiming timing;
     private boolean hasSeenSettings;
@@ -40,6 +41,7 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
         this.ownTiming = of(own);
         this.timing = own.clusterSeed().isEmpty() ? ownTiming : of(ClusterSettings.apply(own, settings));
         this.isOwnTheDefault = ownTiming.equals(timing);
+        this.ownLeavesChoice = !isOwnTheDefault || statesNoLease(own.clusterSeed());
     }
 
     @Override
@@ -77,7 +79,7 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
      * be using the short default lease, and must be able to extend it.
      */
     public boolean leavesChoice(Map<String, String> cluster) {
-        return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));
+        return statesNoLease(cluster) && ownLeavesChoice;
     }
 
     private static boolean statesNoLease(Map<String, String> settings) {

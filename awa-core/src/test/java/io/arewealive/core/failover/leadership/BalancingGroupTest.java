@@ -17,6 +17,7 @@ import io.arewealive.core.failover.leadership.rules.Succession;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.simulation.StoreCommands;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
@@ -527,11 +528,10 @@ class BalancingGroupTest {
         }
 
         Outcome apply(Command command) {
-            KvWrite write =
-                    command instanceof Command.WriteAndPublish both ? both.write() : ((Command.Write) command).write();
+
             var context = new WriteContext(
                     KvKeys.ownAuthor(name), 0, 1 << 20, records::changed, BalancingGroupTest.this::expireLater);
-            return store.apply(write, context).outcome(CommandId.madeAt(0), false);
+            return StoreCommands.apply(command, store, context).outcome(CommandId.madeAt(0), false);
         }
 
         void after(int maxSteps, Runnable action) {

@@ -81,6 +81,10 @@ final class Candidacies {
         }
     }
 
+    boolean isBeingWritten(String name) {
+        return writing.contains(name);
+    }
+
     /** Returns true if the candidate has no record, and no write for it is pending. */
     boolean isWithdrawn(LocalCandidate candidate, ClusterSnapshot snapshot) {
         return findRecord(candidate, snapshot).isEmpty() && !writing.contains(candidate.name());

@@ -216,6 +216,13 @@ final class HeldLeadership {
         }
     }
 
+    /** Handles the end of a write that contained the claim among others. The holder record will show who has won. */
+    void sharedClaimEnded(LeadershipDecision.Claim ended) {
+        if (stage == Stage.CLAIMING && claim.number() == ended.number()) {
+            stage = Stage.WAITING;
+        }
+    }
+
     /**
      * Adopts a lease whose holder record names this node. The age of the lease is unknown, so this node leads only
      * after a new renewal has been confirmed.

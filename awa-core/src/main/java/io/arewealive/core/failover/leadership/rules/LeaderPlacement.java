@@ -9,6 +9,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.Fitness;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +92,21 @@ final class LeaderPlacement {
         boolean followsPlanned = turn > 0 && isPlanned(order.get(0));
         return timing.claimDelay(turn)
                 .plus(followsPlanned ? timing.headStart(planned.orElseThrow().groupSize()) : Duration.ZERO);
+    }
+
+    /**
+     * Like {@link #claimDelay(NodeId, LeaseTiming)}, but gives the first candidate a head start in a mass election.
+     * Otherwise all nodes would claim the same leaderships, and slow each other down.
+     *
+     * @param massElection the number of leaderships that have become vacant together; 0 if they are few
+     * @param isEntering whether the node's own candidate record is not stored yet, so that its turn is not known
+     */
+    Duration claimDelay(NodeId node, LeaseTiming timing, int massElection, boolean isEntering) {
+        Duration usual = claimDelay(node, timing);
+        int turn = turnOf(node);
+        return massElection > 0 && (turn > 0 || isEntering)
+                ? Collections.max(List.of(usual, timing.claimDelay(turn).plus(timing.headStart(massElection))))
+                : usual;
     }
 
     /** Returns the number of candidates ahead of the given node. A node that is not in the order comes last. */

@@ -27,6 +27,15 @@ public sealed interface LeadershipDecision {
             long number, Duration timeout, String name, LeaderRecord holder, Duration lease, Optional<HeldLease> left)
             implements Write {}
 
+    /** Makes several independent claims in one write. Its outcome does not say which of them succeeded. */
+    record ClaimEach(long number, Duration timeout, List<Claim> claims) implements Write {
+
+        /** Copies the list. */
+        public ClaimEach {
+            claims = List.copyOf(claims);
+        }
+    }
+
     /** Renews leases. */
     record Renew(long number, Duration timeout, List<Long> leases) implements Write {
         /** Copies the list. */

@@ -76,6 +76,7 @@ public final class LeadershipRules {
     private final List<LeadershipDecision> decisions = new ArrayList<>();
     private final LeadershipWrites writes = new LeadershipWrites(decisions::add);
     private final Candidacies candidacies = new Candidacies(writes);
+    private final Claims claims = new Claims(writes);
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
     private final TaskFailures failures = new TaskFailures();
     private final FailingTasks failing = new FailingTasks();
@@ -85,6 +86,9 @@ public final class LeadershipRules {
      * after the lease was given up. This set keeps such a record from making this node lead again.
      */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
+
+    /** The leaderships whose shared renewal has just been refused. */
+    private final Set<HeldLeadership> refused = new LinkedHashSet<>();
 
     private Optional<GroupPlan> plan = Optional.empty();
     private LeaseTiming timing;
@@ -261,6 +265,10 @@ public final class LeadershipRules {
     private void written(LeadershipWrites.Pending done, Outcome outcome) {
         if (done.write() instanceof LeadershipDecision.Claim claim) {
             find(claim.name(), unused -> true).ifPresent(leadership -> leadership.claimAnswered(claim, outcome));
+        } else if (done.write() instanceof LeadershipDecision.ClaimEach shared) {
+            shared.claims()
+                    .forEach(claim -> find(claim.name(), unused -> true)
+                            .ifPresent(leadership -> leadership.sharedClaimEnded(claim)));
         } else if (done.write() instanceof LeadershipDecision.Renew renew) {
             renewed(renew, new RenewedLease.Ticket(done.nanos()), outcome);
         } else if (done.write() instanceof LeadershipDecision.ChangeLease change && outcome.isDone()) {
@@ -274,8 +282,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Handles the outcome of a renewal. If a batch is refused, each of its leases is renewed separately, because the
-     * refusal does not say which lease is gone.
+     * Handles the outcome of a renewal. The refusal of a batch does not say which lease is gone; see
+     * {@link #renewRefused}.
      */
     private void renewed(LeadershipDecision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
         Set<Long> leases = new HashSet<>(renew.leases());
@@ -283,7 +291,7 @@ public final class LeadershipRules {
         for (HeldLeadership leadership : leaderships.values()) {
             if (leadership.isKept(nowNanos) && leases.contains(leadership.token())) {
                 if (isAmbiguous) {
-                    renew(List.of(leadership));
+                    refused.add(leadership);
                 } else {
                     leadership.lease().answered(ticket, outcome);
                 }
@@ -306,10 +314,12 @@ public final class LeadershipRules {
         for (long number : writes.lost(nanos)) {
             written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
         }
+        renewRefused(snapshot);
         SortedMap<String, OrphanedLease> left = orphanedLeases.findReleasable(snapshot, nowNanos);
         ClusterSnapshot free = snapshot.without(left.keySet());
         left.forEach((name, each) -> releaseOrphaned(name, each, free));
         updatePlan(free);
+        claims.begin(leaderships.values(), free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
             candidacies.update(leadership.candidate, failures, failing, snapshot, nowNanos);
@@ -333,10 +343,28 @@ public final class LeadershipRules {
             renew(withSoonDue(due));
         }
         candidacies.flush(nowNanos);
+        claims.flush(nowNanos);
         leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(nowNanos)));
         List<LeadershipDecision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
+    }
+
+    /**
+     * Repeats the renewals of a refused batch. If the records show which leases are gone, the others stay together, because
+     * hundreds of single renewals would take so long that more leases expire. Otherwise each is renewed separately.
+     */
+    private void renewRefused(ClusterSnapshot snapshot) {
+        List<HeldLeadership> recorded = refused.stream()
+                .filter(each ->
+                        each.isHeldBy(snapshot.leadershipState(each.name).held()))
+                .toList();
+        if (recorded.size() < refused.size()) {
+            recorded.forEach(refused::remove);
+            renew(recorded);
+        }
+        refused.forEach(each -> renew(List.of(each)));
+        refused.clear();
     }
 
     private void updatePlan(ClusterSnapshot snapshot) {
@@ -401,13 +429,20 @@ public final class LeadershipRules {
             wakeAt(leadership.claimableNanos(nowNanos));
         } else if (snapshot.quorum()) {
             long since = leadership.seenVacant(nowNanos);
-            if (writes.areMany()
+            if (claims.areMany()
                     || (!leadership.candidate.hasWork() && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
                 return;
             }
             var placement = new LeaderPlacement(
                     leadership.name, snapshot, plan.flatMap(each -> each.successorOf(leadership.name)));
-            long turn = since + placement.claimDelay(snapshot.self(), timing).toNanos();
+            long turn = since
+                    + placement
+                            .claimDelay(
+                                    snapshot.self(),
+                                    timing,
+                                    claims.massElection(),
+                                    candidacies.isBeingWritten(leadership.name))
+                            .toNanos();
             if (nowNanos - turn < 0) {
                 wakeAt(turn);
             } else {
@@ -470,7 +505,7 @@ public final class LeadershipRules {
         long number = writes.nextNumber();
         LeaseTiming wanted = leadership.select(timing);
         leadership.claimSent(number, wanted, nowNanos);
-        write(new LeadershipDecision.Claim(
+        claims.add(new LeadershipDecision.Claim(
                 number, wanted.tenure(), leadership.name, holder, leadership.duration(wanted), left));
     }
 

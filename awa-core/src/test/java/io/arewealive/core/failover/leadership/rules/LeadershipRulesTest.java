@@ -52,7 +52,7 @@ class LeadershipRulesTest {
         IntStream.range(0, 40).forEach(number -> leaderships.enter("task-" + number, 0, false));
         List<String> first = decisionsAt(Duration.ZERO);
 
-        assertEquals(32, Collections.frequency(first, "Claim"));
+        assertEquals(1, Collections.frequency(first, "ClaimEach"));
         assertEquals(List.of(), decisionsAt(Duration.ofSeconds(30)));
         assertEquals(first, decisionsAt(Duration.ofSeconds(36)));
     }

@@ -380,7 +380,7 @@ class TenureTest {
         isComplete = false;
         apply(new Command.Write(new KvWrite.Revoke(1)));
 
-        assertEquals("9 Renew, ".repeat(5) + "9 Stop" + ", 9 Lead until 45".repeat(3), until(10));
+        assertEquals("9 Renew, ".repeat(3) + "9 Stop" + ", 9 Lead until 45".repeat(3), until(10));
 
         assertEquals(
                 List.of(1L, 2L, 3L, 4L), first(LeadershipDecision.Renew.class).leases());
