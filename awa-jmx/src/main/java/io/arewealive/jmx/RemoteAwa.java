@@ -11,6 +11,7 @@ import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
+import io.arewealive.jmx.shape.ClusterStatusReader;
 import io.arewealive.jmx.shape.ClusterStatusShape;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
@@ -43,9 +44,6 @@ import javax.management.remote.JMXServiceURL;
  * <p>This class is thread-safe.
  */
 public final class RemoteAwa implements Server {
-
-    private static final List<String> STATUS =
-            ClusterStatusShape.SHAPE.fields().stream().map(Field::attributeName).toList();
 
     /** The additional timeout for JSON commands, some of which query all hosts or wait for a write to complete. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
@@ -111,13 +109,16 @@ public final class RemoteAwa implements Server {
 
     @Override
     public ClusterStatus status() {
-        return ClusterStatusShape.read(Row.ofAttributes(link.attributes("Cluster", STATUS)));
+        List<String> names = ClusterStatusShape.SHAPE.fields().stream()
+                .map(Field::attributeName)
+                .toList();
+        return ClusterStatusReader.read(Row.ofAttributes(link.attributes("Cluster", names)));
     }
 
     @Override
     public ClusterStatus refreshStatus(Duration timeout) {
         var answer = link.invoke("Cluster", "askStatus", timeout, timeout.toMillis());
-        return ClusterStatusShape.read(Row.of((CompositeData) answer));
+        return ClusterStatusReader.read(Row.of((CompositeData) answer));
     }
 
     @Override

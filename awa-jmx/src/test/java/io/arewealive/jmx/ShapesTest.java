@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.health.HealthState;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
+import io.arewealive.jmx.shape.ClusterStatusReader;
 import io.arewealive.jmx.shape.ClusterStatusShape;
 import io.arewealive.jmx.shape.LogPicture;
 import io.arewealive.jmx.shape.LogStatusShape;
@@ -87,7 +88,7 @@ class ShapesTest {
 
         assertEquals(List.of("web-1", 17L), List.of(withMaster.get("master"), withMaster.get("masterToken")));
         assertEquals(List.of("", -1L), List.of(withoutMaster.get("master"), withoutMaster.get("masterToken")));
-        assertEquals(status, ClusterStatusShape.read(Row.of(withMaster)));
+        assertEquals(status, ClusterStatusReader.read(Row.of(withMaster)));
     }
 
     @Test

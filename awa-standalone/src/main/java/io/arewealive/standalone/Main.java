@@ -49,6 +49,7 @@ import io.arewealive.standalone.command.status.MibCommand;
 import io.arewealive.standalone.command.status.NagiosGroup;
 import io.arewealive.standalone.command.status.RehearseCommand;
 import io.arewealive.standalone.command.status.StatusCommand;
+import io.arewealive.standalone.command.status.StatusPreloader;
 import io.arewealive.standalone.control.JmxServers;
 import io.arewealive.standalone.control.ReadOnlyRefusal;
 import java.io.FileDescriptor;
@@ -94,6 +95,7 @@ public final class Main implements Callable<Integer> {
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
         avoidHostNameLookup();
+        skipUnusedFeaturesOfPicocli();
         var charset = charset();
         var shell = new Shell(
                 Output.ofProcess(FileDescriptor.out, 1, charset),
@@ -107,7 +109,9 @@ public final class Main implements Callable<Integer> {
         }
         int code;
         try {
-            code = commands(shell, stop, args).execute(args);
+            Supplier<CommandLine> commands = () -> commands(shell, stop, args);
+            code = (args.length > 0 && args[0].equals(STATUS) ? StatusPreloader.during(commands) : commands.get())
+                    .execute(args);
         } finally {
             stop.done();
         }
@@ -290,6 +294,12 @@ public final class Main implements Callable<Integer> {
         if (System.getProperty(RMI_HOST) == null) {
             System.setProperty(RMI_HOST, "127.0.0.1");
         }
+    }
+
+    /** Picocli would search all jars for Groovy, and load the classes of JDBC for its converters. */
+    private static void skipUnusedFeaturesOfPicocli() {
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
     }
 
     /**

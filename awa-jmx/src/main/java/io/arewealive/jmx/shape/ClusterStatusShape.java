@@ -1,13 +1,9 @@
 package io.arewealive.jmx.shape;
 
 import io.arewealive.jmx.open.Field;
-import io.arewealive.jmx.open.Row;
 import io.arewealive.jmx.open.Shape;
 import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.NodeStatus;
-import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
-import io.arewealive.status.Sections;
 import io.arewealive.status.Summary;
 
 /**
@@ -40,20 +36,5 @@ public final class ClusterStatusShape {
                     view -> view.of(section).rows()));
         }
         return shape.build();
-    }
-
-    /** Converts open data back to a {@link ClusterStatus}. */
-    public static ClusterStatus read(Row row) {
-        Sections sections = Sections.EMPTY;
-        for (Section<?> section : Section.ALL) {
-            sections = read(row, section, sections);
-        }
-        return row.read(ClusterStatus.COLUMNS)
-                .with(row.rows("nodes", NodeStatus.COLUMNS), row.rows("problems", Problem.COLUMNS))
-                .with(sections);
-    }
-
-    private static <T> Sections read(Row row, Section<T> section, Sections before) {
-        return row.has(section.name()) ? before.with(section, row.rows(section.name(), section.columns())) : before;
     }
 }
