@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -78,14 +79,11 @@ final class ConfigAssembly {
         Optional<KeystoreSettings> keystore = values.find(Keys.KEYSTORE)
                 .map(surroundings.workingDirectory()::resolve)
                 .map(KeystoreSettings::at);
-        if (!values.isSet(Keys.KEYSTORE_PASSWORD)) {
-            keystore.flatMap(KeystoreSettings::encodingError)
-                    .ifPresent(message ->
-                            values.problems().error(Keys.KEYSTORE.name(), values.origin(Keys.KEYSTORE), message));
-        }
+        Consumer<String> encodingError =
+                message -> values.problems().error(Keys.KEYSTORE.name(), values.origin(Keys.KEYSTORE), message);
         Security security = new Security(
                 keystore.map(KeystoreSettings::file),
-                values.find(Keys.KEYSTORE_PASSWORD).or(() -> keystore.flatMap(KeystoreSettings::password)),
+                values.find(Keys.KEYSTORE_PASSWORD).or(() -> keystore.flatMap(each -> each.password(encodingError))),
                 values.get(Keys.INSECURE));
         Place place = place();
 

@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Locates the cluster's keystore, and the password file that is used if no password is configured. The file names match
@@ -37,20 +38,16 @@ public record KeystoreSettings(Path file) {
      * unreadable, or contains undecodable bytes.
      */
     public Optional<String> password() {
-        try {
-            return readPassword();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return password(message -> {});
     }
 
-    /** Returns an error message if the password file contains undecodable bytes. */
-    public Optional<String> encodingError() {
+    /** Like {@link #password()}, but reports undecodable bytes with an error message. */
+    public Optional<String> password(Consumer<String> encodingError) {
         try {
-            Optional<String> unused = readPassword();
-            return Optional.empty();
+            return readPassword();
         } catch (CharacterCodingException e) {
-            return Optional.of(passwordFile() + " " + SmallFile.NOT_UTF_8);
+            encodingError.accept(passwordFile() + " " + SmallFile.NOT_UTF_8);
+            return Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -36,7 +36,7 @@ record InstanceMinimum(MachineContext context) {
         List<NodeStatus> instances = instances(nodes);
         long running = instances.stream().filter(InstanceMinimum::isRunning).count();
         int minimum = context.state().replicatedSettings().minInstances();
-        if (isApplicationStopped(nodes)) {
+        if (isApplicationStopped(nodes, instances)) {
             // If the quorum has gone with the instances, its problem says so, and already raises an alert.
             return minimum == 0 && new Quorum(context).reliesOnInstances()
                     ? Optional.empty()
@@ -49,10 +49,13 @@ record InstanceMinimum(MachineContext context) {
 
     /** Returns true if only servers are left of an application's cluster. */
     boolean isApplicationStopped(List<NodeStatus> nodes) {
+        return isApplicationStopped(nodes, instances(nodes));
+    }
+
+    private boolean isApplicationStopped(List<NodeStatus> nodes, List<NodeStatus> instances) {
         if (!isOfApplication(nodes) || !context.isInTable()) {
             return false;
         }
-        List<NodeStatus> instances = instances(nodes);
         // Without a quorum, this node may be partitioned, so it relies only on stops that it knows of.
         return instances.stream().noneMatch(InstanceMinimum::isRunning)
                 && (context.raft().quorum() || instances.stream().allMatch(InstanceMinimum::hasStopped));

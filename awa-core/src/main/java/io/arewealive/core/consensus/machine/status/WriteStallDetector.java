@@ -154,7 +154,9 @@ public final class WriteStallDetector {
             causes.add("offline: " + offline);
             remedies.add("start " + offline);
         }
-        if (context.raft().membership().usesDatabase() && !context.discovery().isReached()) {
+        if (context.raft().membership().usesDatabase()
+                && context.setup().joinOptions().discovery().isPresent()
+                && !context.discovery().isReached()) {
             causes.add("the database fails"
                     + context.discovery().logFailure().map(why -> ": " + why).orElse(""));
             remedies.add("repair the database");
