@@ -145,6 +145,7 @@ public final class Benchmarks {
                     new HealthCheckCpuBenchmark(context).measure();
                 };
             case KV -> new KeyValueBenchmark(context)::measure;
+            case MEMORY -> new KeyValueBenchmark(context)::measureMemory;
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;
             case LEASES -> new EqualLeasesBenchmark(context)::measure;

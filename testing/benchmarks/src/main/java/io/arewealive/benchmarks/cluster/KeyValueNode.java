@@ -13,7 +13,7 @@ import java.time.Duration;
 
 /**
  * A service that embeds a node and uses its key-value store. Executes the commands {@code write CLIENTS COUNT KEYS},
- * {@code read CLIENTS COUNT KEYS}, {@code leader}, {@code voters} and {@code revision}.
+ * {@code read CLIENTS COUNT KEYS}, {@code leader}, {@code voters}, {@code heap} and {@code revision}.
  *
  * <p>Arguments: name, port, data directory, directory of the TLS keys or {@code -}, and the address of a node to join or {@code first}.
  */
@@ -56,6 +56,7 @@ public final class KeyValueNode {
             case "read" -> runLoad(arguments, key -> keys.get(key) instanceof Reading.Found<?>);
             case "leader" -> awa.status().leader().orElse("-");
             case "voters" -> Integer.toString(awa.status().voters().size());
+            case "heap" -> Long.toString(Runtime.getRuntime().totalMemory() >> 20);
             case "revision" -> Long.toString(keys.stats().revision());
             default -> throw new IllegalArgumentException("unknown command " + arguments[0]);
         };

@@ -70,6 +70,17 @@ public final class LeaderCandidates implements AutoCloseable {
         return processes.get(i);
     }
 
+    /** Moves the task to the Raft leader or to a follower. Only for {@link AwaCandidate}. */
+    public void arrange(boolean onRaftLeader) throws IOException, InterruptedException {
+        long since = System.nanoTime();
+        for (RecordedProcess process : processes) {
+            process.send(Boolean.toString(onRaftLeader));
+        }
+        for (RecordedProcess process : processes) {
+            process.await("ARRANGED", since, "ARRANGED"::equals);
+        }
+    }
+
     /** Waits until another process has acted as the leader after {@code since}. Returns the time. */
     public long awaitNewLeader(int victim, long since) {
         List<RecordedProcess> others = new ArrayList<>(processes);

@@ -8,9 +8,10 @@ import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.MeasurementNames;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Measures three services that each register the same 1,000 leader tasks, which sleep. Threads and CPU time have a value for each node. */
+/** Measures three services that each register the same 1,000 leader tasks, which sleep. Each round has new JVMs. Threads and CPU time have a value for each node. */
 public final class LeaderTaskBenchmark {
 
     private static final int TASKS = 1_000;
@@ -24,20 +25,26 @@ public final class LeaderTaskBenchmark {
 
     public void measure() throws IOException, InterruptedException {
         for (String profile : context.profiles()) {
-            try (var cluster = new ServiceCluster(context)) {
-                cluster.startListed(profile);
-                measureStart(cluster, profile);
-                measureRest(cluster, profile);
+            List<Double> times = new ArrayList<>();
+            for (int round = 0; round < context.rounds(); round++) {
+                try (var cluster = new ServiceCluster(context)) {
+                    cluster.startListed(profile);
+                    times.add(measureStart(cluster));
+                    if (round == 0) {
+                        measureRest(cluster, profile);
+                    }
+                }
             }
+            context.report().addResult(MeasurementNames.TASKS_RUNNING, "ms", profile, times);
         }
     }
 
-    private void measureStart(ServiceCluster cluster, String profile) throws IOException, InterruptedException {
+    private static double measureStart(ServiceCluster cluster) throws IOException, InterruptedException {
         CpuMonitor.awaitIdle();
         long begin = System.nanoTime();
         cluster.executeOnAll("lead " + TASKS);
         long end = Wait.until(TASKS + " running tasks", Duration.ofMillis(50), () -> running(cluster) == TASKS);
-        context.report().addResult(MeasurementNames.TASKS_RUNNING, "ms", profile, List.of(Wait.millis(begin, end)));
+        return Wait.millis(begin, end);
     }
 
     private void measureRest(ServiceCluster cluster, String profile) throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,8 +31,25 @@ public final class LeaderFailoverBenchmark {
         void apply(int i, RecordedProcess process) throws IOException, InterruptedException;
     }
 
-    /** A fault, how often it is injected, and the name of the measurement. */
-    private record Scenario(String name, int rounds, Action fault, Action repair) {}
+    /**
+     * A fault, how often it is injected, and the name of the measurement.
+     *
+     * @param onRaftLeader whether the victim must be AWA's Raft leader or a follower; empty if it may be either
+     */
+    private record Scenario(String name, int rounds, Action fault, Action repair, Optional<Boolean> onRaftLeader) {
+
+        Scenario(String name, int rounds, Action fault, Action repair) {
+            this(name, rounds, fault, repair, Optional.empty());
+        }
+
+        Scenario withElection() {
+            return new Scenario(name, rounds, fault, repair, Optional.of(true));
+        }
+
+        Scenario withoutElection() {
+            return new Scenario(name + MeasurementNames.WITHOUT_ELECTION, rounds, fault, repair, Optional.of(false));
+        }
+    }
 
     public LeaderFailoverBenchmark(BenchmarkContext context) {
         this.context = context;
@@ -41,7 +59,8 @@ public final class LeaderFailoverBenchmark {
         var crash = scenario(MeasurementNames.SERVICE_CRASH_FAILOVER, context.rounds(), (i, process) -> process.kill());
         var shortCrash =
                 scenario(MeasurementNames.SERVICE_CRASH_FAILOVER, reducedRounds(), (i, process) -> process.kill());
-        measureAwa(crash);
+        measureAwa(crash.withElection());
+        measureAwa(crash.withoutElection());
         measureAwa(scenario(
                 MeasurementNames.CONTAINER_CRASH_FAILOVER,
                 reducedRounds(),
@@ -160,6 +179,9 @@ public final class LeaderFailoverBenchmark {
         try (var candidates = new LeaderCandidates(launcher)) {
             candidates.startAll();
             for (int round = 0; round < scenario.rounds(); round++) {
+                if (scenario.onRaftLeader().isPresent()) {
+                    candidates.arrange(scenario.onRaftLeader().get());
+                }
                 CpuMonitor.awaitIdle();
                 int victim = candidates.leader();
                 long begin = System.nanoTime();

@@ -29,6 +29,8 @@ public enum BenchmarkType {
     IDLE,
     /** Reads and writes of the key-value store. */
     KV,
+    /** Memory during ten million writes. */
+    MEMORY,
     /** Writes with a database in the quorum. */
     DATABASE,
     /** The WAL of PostgreSQL. */
@@ -105,7 +107,7 @@ public enum BenchmarkType {
 
     /** Returns whether the benchmark is repeated for a baseline. The others repeat such a comparison, or need this source tree. */
     public boolean isComparedWithBaseline() {
-        return !EnumSet.of(LEASES, QUOTA, TASKS, SPRING, HEALTH, SIMULATED, JMH, SNMP)
+        return !EnumSet.of(LEASES, QUOTA, MEMORY, SPRING, HEALTH, SIMULATED, JMH, SNMP)
                 .contains(this);
     }
 

@@ -15,6 +15,9 @@ public final class MeasurementNames {
     public static final String HANG_DETECTED = "SIGSTOP shown Offline by every survivor";
     public static final String HANG_NEW_LEADER = "SIGSTOP of the leader, another leads";
     public static final String SERVICE_CRASH_FAILOVER = "kill -9 of the service that leads, another acts";
+    /** Without this suffix, the killed service of AWA is also the Raft leader, which is the slower case. */
+    public static final String WITHOUT_ELECTION = ", without a Raft election";
+
     public static final String SERVICE_HANG_FAILOVER = "SIGSTOP of the service that leads, another acts";
     public static final String SERVICE_ISOLATION_FAILOVER = "the service that leads is cut off, another acts";
     public static final String CLUSTER_CHECK = " nodes in one JVM, a check on all until the last result";
@@ -35,7 +38,8 @@ public final class MeasurementNames {
     public static final String WRITE_64_CLIENTS = "key written, 64 clients inside the leader";
     public static final String WRITE_64_CLIENTS_FOLLOWER = "key written, 64 clients inside a follower";
     public static final String READ_64_CLIENTS = "key read, linear, 64 clients inside the leader";
-    public static final String WRITE_MEMORY_GROWTH = "resident memory gained by a million writes";
+    public static final String WRITE_MEMORY = "resident memory of the Raft leader, millions of writes: ";
+    public static final String WRITE_HEAP = "size of the heap of the Raft leader, millions of writes: ";
     public static final String JOBS_1_000 = "1,000 jobs due at once, ";
     public static final String JOBS_10_000 = "10,000 jobs due at once, ";
     public static final String JOB_MEDIAN_LATENESS = "median lateness";
@@ -75,6 +79,14 @@ public final class MeasurementNames {
     public static final String SPRING_START = "start of a Spring Boot application with JPA";
     public static final String SPRING_MAIN_THREAD =
             "start of a Spring Boot application with JPA, CPU of the main thread";
+    public static final String SPRING_FIRST_REQUEST = "first request after the start of a Spring Boot application";
+    public static final String SPRING_NEXT_REQUESTS = "next 100 requests after the start of a Spring Boot application";
+    public static final String SPRING_FIRST_RESPONSE =
+            "start of a Spring Boot application with JPA, until its first response";
+    public static final String SPRING_RATIO =
+            "start of a Spring Boot application with JPA, relative to the same round without the starter";
+    public static final String BEFORE_REQUESTS = ", before requests";
+    public static final String WITHOUT_STARTER = "without the starter";
     public static final String WITH_CLASS_ARCHIVE = ", with class data sharing";
     public static final String SPRING_JOINED = "start of a Spring Boot application with JPA, until its node has joined";
     public static final String HEALTH_CRASH = "Spring Boot instance killed, visible elsewhere";

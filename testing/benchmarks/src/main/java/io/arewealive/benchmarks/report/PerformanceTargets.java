@@ -20,9 +20,13 @@ final class PerformanceTargets {
                     MeasurementNames.HANG_DETECTED,
                     MeasurementNames.SERVICE_CRASH_FAILOVER -> List.of(bestPeer(1));
             case MeasurementNames.RESTART -> List.of(peer(1.5, MeasurementNames.FLOOR));
-            case MeasurementNames.STATUS -> List.of(peer(1, MeasurementNames.FLOOR, MeasurementNames.RESTART));
+            case MeasurementNames.STATUS ->
+                List.of(peer(1, MeasurementNames.FLOOR, MeasurementNames.RESTART), baseline(0.6)); // of 13aaea89
+            case MeasurementNames.TASKS_RUNNING -> List.of(baseline(0.33)); // of 13aaea89
+            case MeasurementNames.LOCK_HANDOVERS -> List.of(peer(2, "Curator"));
             case MeasurementNames.CHECK_AWA -> List.of(figure(0.4, MeasurementNames.STATUS));
-            case MeasurementNames.SPRING_START -> List.of(bestPeer(1.12));
+            case MeasurementNames.SPRING_START -> List.of(peer(1.06, MeasurementNames.WITHOUT_STARTER));
+            case MeasurementNames.SPRING_JOINED -> List.of(baseline(1.05));
             case MeasurementNames.HEALTH_CRASH, MeasurementNames.HEALTH_PUSHED_RESULT ->
                 List.of(peer(0.1, MeasurementNames.ADMIN_TUNED));
             case MeasurementNames.HEALTH_HANG -> List.of(peer(0.5, MeasurementNames.ADMIN_TUNED));
@@ -44,7 +48,8 @@ final class PerformanceTargets {
             case MeasurementNames.IDLE_CPU_EMBEDDED -> List.of(bestPeer(0.6), baseline(1));
             case MeasurementNames.IDLE_MEMORY_EMBEDDED, MeasurementNames.IDLE_THREADS_EMBEDDED -> List.of(baseline(1));
             case MeasurementNames.WAL_IDLE + 1 -> List.of(figure(1, MeasurementNames.WAL_IDLE + 3));
-            case MeasurementNames.WAL_JOB + 3 -> List.of(baseline(0.8)); // of 403d4884
+            case MeasurementNames.WAL_JOB + 1 -> List.of(peer(1, "db-scheduler tuned"));
+            case MeasurementNames.WAL_JOB + 3 -> List.of(peer(2, "db-scheduler tuned"));
             case MeasurementNames.WRITE_1_CLIENT, MeasurementNames.WRITE_LATENCY, MeasurementNames.WRITE_64_CLIENTS ->
                 List.of(peer(1, "etcd"));
             case MeasurementNames.WRITE_64_CLIENTS_FOLLOWER -> List.of(figure(0.5, MeasurementNames.WRITE_64_CLIENTS));

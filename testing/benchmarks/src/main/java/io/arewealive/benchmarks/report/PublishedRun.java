@@ -16,10 +16,13 @@ final class PublishedRun {
         this.lines = List.copyOf(lines);
     }
 
-    /** @param subject a profile of AWA or a peer */
+    /** @param subject a profile of AWA, a peer, or {@code baseline} for the default profile of the baseline */
     BenchmarkResult result(String subject, String measurement) {
-        Optional<BenchmarkResult> found =
-                find(measurement, "profile", subject).or(() -> find(measurement, "peer", subject));
+        Optional<BenchmarkResult> found = find(measurement, "profile", subject)
+                .or(() -> find(measurement, "peer", subject))
+                .or(() -> subject.equals("baseline")
+                        ? find(measurement, "baselineProfile", "default")
+                        : Optional.empty());
         return found.orElseThrow(() -> new IllegalArgumentException(
                 "the run " + name + " has no measurement \"" + measurement + "\" for " + subject));
     }

@@ -21,6 +21,11 @@ public final class Rounds {
         values.forEach((figure, all) -> report.addResult(figure.name(), figure.unit(), profile, all));
     }
 
+    public void reportBaseline(BenchmarkReport report, String commit, String profile) {
+        values.forEach((figure, all) ->
+                report.addBaselineResult(commit, new BenchmarkResult(figure.name(), figure.unit(), profile, all)));
+    }
+
     public void reportPeer(BenchmarkReport report, String peer) {
         values.forEach((figure, all) -> report.addPeerResult(figure.name(), figure.unit(), peer, all));
     }

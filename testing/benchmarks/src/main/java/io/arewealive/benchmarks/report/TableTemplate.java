@@ -40,6 +40,7 @@ record TableTemplate(String text) {
         return switch (unit) {
             case "us" -> value < 1_000 ? number(value) + " µs" : withUnit(value / 1_000, "ms");
             case "ms" -> value < 1_000 ? number(value) + " ms" : withUnit(value / 1_000, "s");
+            case "ratio" -> format("0.00", value);
             case "s", "MiB" -> number(value) + " " + unit;
             default -> number(value); // the label of the row names the unit
         };

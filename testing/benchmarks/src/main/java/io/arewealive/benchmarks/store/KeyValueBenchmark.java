@@ -9,6 +9,7 @@ import io.arewealive.benchmarks.harness.LoopbackPorts;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.BenchmarkEnvironment;
 import io.arewealive.benchmarks.report.MeasurementNames;
+import io.arewealive.benchmarks.report.Rounds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class KeyValueBenchmark {
     private static final int OPERATIONS = 200_000;
     private static final int SINGLE_CLIENT_OPERATIONS = 5_000;
     private static final int MILLION = 1_000_000;
+    private static final int MILLIONS = 10;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final BenchmarkContext context;
@@ -35,14 +37,34 @@ public final class KeyValueBenchmark {
 
     public void measure() throws IOException, InterruptedException {
         for (boolean tls : context.options().tls() ? List.of(false, true) : List.of(false)) {
-            measureAwa(tls);
+            withCluster(tls, (leader, follower) -> measure(tls ? "tls" : "no tls", leader, follower));
         }
         context.measurePeer("engine alone", this::measureRaft);
         context.measurePeer("etcd", this::measureEtcd);
     }
 
-    private void measureAwa(boolean tls) throws IOException, InterruptedException {
-        String security = tls ? "tls" : "no tls";
+    /** Measures the memory of the Raft leader, which also runs the clients, after each of ten million writes. */
+    public void measureMemory() throws IOException, InterruptedException {
+        boolean tls = context.options().tls();
+        withCluster(tls, (leader, follower) -> {
+            var rounds = new Rounds();
+            for (int millions = 1; millions <= MILLIONS; millions++) {
+                leader.runLoad("write", CLIENTS, MILLION);
+                rounds.add(
+                        MeasurementNames.WRITE_MEMORY + millions,
+                        "MiB",
+                        BenchmarkEnvironment.residentMebibytes(leader.pid()));
+                rounds.add(MeasurementNames.WRITE_HEAP + millions, "MiB", Double.parseDouble(leader.execute("heap")));
+            }
+            rounds.report(context.report(), tls ? "tls" : "no tls");
+        });
+    }
+
+    private interface ClusterTask {
+        void run(CommandProcess leader, CommandProcess follower) throws IOException, InterruptedException;
+    }
+
+    private void withCluster(boolean tls, ClusterTask task) throws IOException, InterruptedException {
         List<CommandProcess> nodes = new ArrayList<>();
         try {
             String seedAddress = "";
@@ -65,13 +87,13 @@ public final class KeyValueBenchmark {
             String leaderName = nodes.get(0).execute("leader");
             CommandProcess leader = nodes.get(Integer.parseInt(leaderName.substring(1)) - 1);
             CommandProcess follower = nodes.get(leaderName.equals("n1") ? 1 : 0);
-            measure(security, leader, follower, nodes);
+            task.run(leader, follower);
         } finally {
             nodes.forEach(CommandProcess::close);
         }
     }
 
-    private void measure(String security, CommandProcess leader, CommandProcess follower, List<CommandProcess> nodes)
+    private void measure(String security, CommandProcess leader, CommandProcess follower)
             throws IOException, InterruptedException {
         leader.runLoad("write", CLIENTS, WARM_UP);
         follower.runLoad("write", CLIENTS, WARM_UP / 2);
@@ -88,23 +110,12 @@ public final class KeyValueBenchmark {
             followerRates.add(follower.runLoad("write", CLIENTS, OPERATIONS).throughput());
             readRates.add(leader.runLoad("read", CLIENTS, OPERATIONS).throughput());
         }
-        double before = maxResidentMebibytes(nodes);
-        leader.runLoad("write", CLIENTS, MILLION);
-        double after = maxResidentMebibytes(nodes);
+
         context.report().addResult(MeasurementNames.WRITE_1_CLIENT, "a second", security, singleClientRates);
         context.report().addResult(MeasurementNames.WRITE_LATENCY, "ms", security, singleClientMedians);
         context.report().addResult(MeasurementNames.WRITE_64_CLIENTS, "a second", security, manyClientRates);
         context.report().addResult(MeasurementNames.WRITE_64_CLIENTS_FOLLOWER, "a second", security, followerRates);
         context.report().addResult(MeasurementNames.READ_64_CLIENTS, "a second", security, readRates);
-        context.report().addResult(MeasurementNames.WRITE_MEMORY_GROWTH, "MiB", security, List.of(after - before));
-    }
-
-    private static double maxResidentMebibytes(List<CommandProcess> nodes) throws IOException {
-        double max = 0;
-        for (CommandProcess node : nodes) {
-            max = Math.max(max, BenchmarkEnvironment.residentMebibytes(node.pid()));
-        }
-        return max;
     }
 
     private void measureRaft() throws IOException, InterruptedException {

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A web application with JPA. After its startup, it prints {@code READY} and the CPU time of its main thread in
+ * A web application with JPA. After its startup, it prints {@code READY}, its port, and the CPU time of its main thread in
  * nanoseconds. If it has the starter, it prints {@code JOINED} when its node has joined.
  */
 @SpringBootApplication(proxyBeanMethods = false)
@@ -37,6 +37,7 @@ public class Shop {
     public static void main(String... args) throws IOException, ReflectiveOperationException {
         ApplicationContext context = SpringApplication.run(Shop.class, args);
         System.out.println("READY");
+System.out.println("PORT " + context.getEnvironment().getProperty("local.server.port"));
         System.out.println("MAIN_CPU " + ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
         if (ClassUtils.isPresent(AWA, Shop.class.getClassLoader()) && awaitJoined(context)) {
             System.out.println("JOINED");
