@@ -381,7 +381,7 @@ final class ManagedChannel implements FrameLink {
         String ports = listen.portIsFixed()
                 ? Node.address(listen.host(), listen.port())
                         + " is already in use; stop the other process or set another port"
-                : listen.host() + ": no port from " + listen.port() + " to " + ProtocolStack.lastPort(listen)
+                : listen.host() + ": no port from " + listen.port() + " to " + listen.lastPort()
                         + " is available; free one or set another port";
         return new StartException(StartException.Reason.PORT_IN_USE, ports, cause);
     }

@@ -29,7 +29,6 @@ import org.jgroups.stack.Protocol;
 /** Configures the JGroups protocols; comments give the reasons for values that differ from the defaults. */
 public final class ProtocolStack {
 
-    private static final int ADDITIONAL_PORTS = 9;
     private static final int MAX_WORKERS = 64;
     private static final int WORKER_IDLE_MILLIS = 5_000;
     private static final int WINDOW = 128;
@@ -39,11 +38,6 @@ public final class ProtocolStack {
     private static final int LEAVE_MILLIS = 300;
 
     private ProtocolStack() {}
-
-    /** Returns the last port of the range to try. */
-    static int lastPort(Listen listen) {
-        return listen.portIsFixed() ? listen.port() : Math.min(65_535, listen.port() + ADDITIONAL_PORTS);
-    }
 
     /** Applies the settings that all transports have in common. */
     public static void configure(TP transport, ChannelThreads threads) {
@@ -68,7 +62,7 @@ public final class ProtocolStack {
         InetAddress bind = InetAddress.getByName(listen.host());
         tcp.setBindAddr(bind);
         tcp.setBindPort(listen.port());
-        tcp.setPortRange(lastPort(listen) - listen.port());
+        tcp.setPortRange(listen.lastPort() - listen.port());
         tcp.setExternalAddr(null);
         tcp.setExternalPort(0);
         if (options.advertised().isPresent()) {

@@ -89,12 +89,13 @@ final class ControllerSetup {
                 .add(new NodeAlerts(threads, config, context, statusAssembler::forAlerts, alertFile));
         running.setHasReceivers(alerts::hasReceivers);
         this.controllers = new Controllers(threads, config, env.closeSequence(), context, resources);
-        opened.setDependence(() -> DatabaseDependence.of(
-                snapshots.latest(),
-                config.start().discovery().quorum(),
-                controllers.failover().hasWork()));
-        this.limit = new ConnectionLimit(threads, opened.storage().connections(), requests);
-        statusAssembler.setLocalProblems(() -> localProblems(opened.storage()));
+        opened.stored()
+                .setDependence(() -> DatabaseDependence.of(
+                        snapshots.latest(),
+                        config.start().discovery().quorum(),
+                        controllers.failover().hasWork()));
+        this.limit = new ConnectionLimit(threads, opened.stored().storage().connections(), requests);
+        statusAssembler.setLocalProblems(() -> localProblems(opened.stored().storage()));
         statusAssembler.setSources(
                 controllers.failover().leaderships()::drivers,
                 controllers.failover().jobs()::conflicts);

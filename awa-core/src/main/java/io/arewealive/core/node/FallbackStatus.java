@@ -5,8 +5,8 @@ import io.arewealive.core.consensus.nodetable.TableView;
 import io.arewealive.core.consensus.state.TooNewException;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.node.api.EmptyStatus;
 import io.arewealive.log.LogStatus;
-import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Node;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
@@ -25,23 +25,7 @@ public final class FallbackStatus {
 
     public static NodeSnapshot initial(String cluster, Node self, String security, Instant now) {
         return new NodeSnapshot(
-                new ClusterStatus(
-                        cluster,
-                        now,
-                        self.name(),
-                        self.id(),
-                        0,
-                        ChangeHash.EMPTY,
-                        false,
-                        false,
-                        Optional.empty(),
-                        0,
-                        1,
-                        List.of(),
-                        security,
-                        List.of(),
-                        List.of(),
-                        Sections.EMPTY),
+                EmptyStatus.of(cluster, self.name(), self.id(), security, now, List.of()),
                 List.of(),
                 TableView.EMPTY,
                 Map.of(),

@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.consensus.health.NodeDescription;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.health.HealthChecks;
 import io.arewealive.core.health.NodeHealthParts;
@@ -13,29 +14,51 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeKind;
 import io.arewealive.status.ProblemCode;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
-/** Connects the health checks, the tags and the peer listeners of a node to its loop. */
+/**
+ * Creates the health checks and the tags of a node, and later connects them and the peer listeners to its loop. A
+ * deferred node accepts checks and tags before it has a loop.
+ */
 final class HealthSetup {
 
-    private HealthSetup() {}
+    private final OwnDescription description;
+    private final HealthChecks checks;
+    private volatile Predicate<NodeDescription> loop = next -> false;
+    private volatile BooleanSupplier hasDatabaseProblem = () -> false;
 
-    static NodeHealthParts of(NodeEnvironment env, NodeRuntime running) {
-        AwaConfig config = env.config();
+    HealthSetup(NodeBasics basics) {
+        AwaConfig config = basics.config();
         Masking masking = config.masking();
-        SnapshotHolder snapshots = running.snapshots();
-        var description = new OwnDescription(
-                env.plan().standalone() || config.identity().witness() ? NodeKind.SERVER : NodeKind.APPLICATION,
+        this.description = new OwnDescription(
+                basics.plan().standalone() || config.identity().witness() ? NodeKind.SERVER : NodeKind.APPLICATION,
                 config.setting(Keys.RELEASE.name()).filter(release -> !release.isEmpty()),
                 masking,
-                next -> env.mailbox().offerMinor(new Input.Described(next)));
+                next -> loop.test(next));
         config.tags().forEach(description::setTag);
-        var checks = env.closeSequence()
+        this.checks = basics.closeSequence()
                 .add(new HealthChecks(
-                        env.threads(),
+                        basics.threads(),
                         description,
                         masking,
-                        env.wallClock(),
-                        () -> hasDatabaseProblem(running.status().status())));
+                        basics.wallClock(),
+                        () -> hasDatabaseProblem.getAsBoolean()));
+    }
+
+    OwnDescription description() {
+        return description;
+    }
+
+    HealthChecks checks() {
+        return checks;
+    }
+
+    NodeHealthParts connect(NodeEnvironment env, NodeRuntime running) {
+        SnapshotHolder snapshots = running.snapshots();
+        loop = next -> env.mailbox().offerMinor(new Input.Described(next));
+        hasDatabaseProblem = () -> hasDatabaseProblem(running.status().status());
+        env.closeSequence().add(checks); // again, so that the checks end before the loop
         var listeners = env.closeSequence()
                 .add(new PeerListeners(
                         env.threads(), () -> snapshots.latest().status().nodes()));

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Opens the keys of the cluster: from the configured file, or from the discovery table. */
 record KeySource(AwaConfig config, InstantSource wallClock) {
@@ -36,10 +37,12 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
     }
 
     /**
-     * Returns the keys in the discovery table, and creates them if the table has none. While the node runs, a copy of
+     * Reads the keys in the discovery table, and creates them if the table has none. While the node runs, a copy of
      * the keystore is kept in a file; its password is not written to disk.
+     *
+     * @return decrypts the keys
      */
-    ClusterKeys openDatabase(DiscoveryTable table, Optional<Path> dataDirectory, CloseSequence closeSequence) {
+    Supplier<ClusterKeys> fetch(DiscoveryTable table, Optional<Path> dataDirectory, CloseSequence closeSequence) {
         try {
             Path file = dataDirectory.isPresent()
                     ? dataDirectory.get().resolve("cluster-keys.p12")
@@ -48,7 +51,7 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
             PortableKeys keys = table.findOrInsert(DiscoveryRow.KEYS, () -> newKeys(file.resolveSibling(".")))
                     .decode(values -> new PortableKeys(values.next(), values.next()));
             keys.writeTo(file);
-            return ClusterKeys.open(file, keys.password(), wallClock);
+            return () -> openCopy(file, keys.password());
         } catch (SQLException e) {
             throw new StartException(
                     StartException.Reason.NOT_YET,
@@ -62,6 +65,14 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
                     "a copy of the cluster's keys cannot be written: " + e + "; set awa.data to a writable directory",
                     e);
         } catch (InitException | IllegalArgumentException e) {
+            throw failure("awa.discovery.keys", e);
+        }
+    }
+
+    private ClusterKeys openCopy(Path file, String password) {
+        try {
+            return ClusterKeys.open(file, password, wallClock);
+        } catch (InitException e) {
             throw failure("awa.discovery.keys", e);
         }
     }

@@ -32,13 +32,13 @@ import java.util.function.BooleanSupplier;
 /**
  * Derives the setup of the node's state machine from the configuration.
  *
- * @param isKeyed whether the node authenticates itself to other nodes with keys
+ * @param security how the connections are protected, as the status shows it
  * @param hasHostChannel whether the node uses a channel of the application, which reports no connections
  * @param hasInProcessDatabase tells whether the discovery table is in a database that runs inside this process
  */
 record MachineSetup(
         AwaConfig config,
-        boolean isKeyed,
+        String security,
         boolean hasHostChannel,
         BooleanSupplier hasInProcessDatabase,
         RemedyStyle remedyStyle) {
@@ -73,7 +73,7 @@ record MachineSetup(
                 data.path()
                         .map(path -> path.toAbsolutePath().normalize().toString())
                         .orElse(""),
-                security(),
+                security,
                 remedyStyle,
                 data.identity().starts(),
                 config.start().join().stream().map(HostPort::toString).toList(),
@@ -164,13 +164,5 @@ record MachineSetup(
     /** Returns the time limits of the transport. */
     ChannelTiming timing() {
         return ChannelTiming.of(config.profile().name().toLowerCase(Locale.ROOT));
-    }
-
-    /** Returns how the connections are protected, as the status shows it. */
-    String security() {
-        if (isKeyed) {
-            return "tls";
-        }
-        return config.network().isLoopback() ? "loopback" : "insecure";
     }
 }

@@ -14,6 +14,7 @@ import io.arewealive.core.network.Channel;
 import io.arewealive.core.network.JGroupsChannel;
 import io.arewealive.core.network.requests.NodeRequests;
 import io.arewealive.core.network.setup.ChannelOptions;
+import io.arewealive.core.network.setup.JGroupsVersions;
 import io.arewealive.core.node.api.Backups;
 import io.arewealive.core.node.api.CoreAwa;
 import io.arewealive.core.node.api.CoreCluster;
@@ -21,6 +22,9 @@ import io.arewealive.core.node.api.CoreKeyOperations;
 import io.arewealive.core.node.api.CoreKeyValue;
 import io.arewealive.core.node.api.CoreLog;
 import io.arewealive.core.node.api.StatusAssembler;
+import io.arewealive.core.node.deferred.DeferredAwa;
+import io.arewealive.core.node.deferred.DeferredStart;
+import io.arewealive.core.node.deferred.UnstartedNode;
 import io.arewealive.core.node.settings.SharedSettingsWatch;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.remedy.Wording;
@@ -32,6 +36,7 @@ import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.KeyRenewal;
 import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.DriverSettings;
 import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.core.storage.log.DamagedException;
 import io.arewealive.core.storage.log.DataDirectory;
@@ -40,6 +45,7 @@ import io.arewealive.core.storage.log.LogStats;
 import io.arewealive.log.LogDisk;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.spi.ApplicationStart;
 import io.arewealive.spi.RemedyStyle;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeStatus;
@@ -64,7 +70,7 @@ final class NodeAssembly {
 
     private static final AsyncLogger LOG = AsyncLogger.of(NodeAssembly.class);
 
-    private final NodeEnvironment env;
+    private final NodeBasics basics;
     private final AwaConfig config;
     private final Threads threads;
     private final NodeResources.Replacements replacements;
@@ -80,39 +86,36 @@ final class NodeAssembly {
             UnaryOperator<ChannelOptions> channelOptions,
             BiConsumer<NodeId, JGroupsChannel> onChannel,
             UnaryOperator<Disk> disks) {
-        LongSupplier nanos = System::nanoTime;
-        var mailbox = new Mailbox();
+
         this.config = config;
         this.replacements = new NodeResources.Replacements(channelOptions, onChannel, disks);
-        this.threads = new Threads(config.identity().name(), nanos, config.masking());
-        this.env = new NodeEnvironment(
+        this.threads = new Threads(config.identity().name(), System::nanoTime, config.masking());
+        this.basics = new NodeBasics(
                 plan,
                 config,
                 Wording.of(plan.resource(RemedyStyle.class)
                         .orElse(plan.standalone() ? RemedyStyle.COMMANDS : RemedyStyle.JAVA_CALLS)),
                 threads,
-                nanos,
                 plan.resource(InstantSource.class).orElse(InstantSource.system()),
-                new SplittableRandom(new SecureRandom().nextLong()),
-                new CpuLimit(new CpuGroup(Path.of("/")), nanos.getAsLong()),
-                new CloseSequence(),
-                new Lifecycle(),
-                mailbox,
-                new PendingCalls(mailbox, plan.standalone() ? StartupWait.none() : new StartupWait(nanos)),
-                new MessageReceiver(mailbox, nanos));
+                new CloseSequence());
     }
 
     Awa start() {
         boolean interrupted = Thread.interrupted(); // an interrupted thread cannot write files
         try {
-            config.warnings().forEach(warning -> LOG.warn("node={} configuration: {}", env.name(), warning));
+            config.warnings().forEach(warning -> LOG.warn("node={} configuration: {}", threads.node(), warning));
             threads.start();
-            env.closeSequence().add(threads);
-            return assemble();
+            basics.closeSequence().add(threads);
+            var stored = new NodeData(basics, replacements.disks());
+            var health = new HealthSetup(basics);
+            Optional<ApplicationStart> application = basics.plan().resource(ApplicationStart.class);
+            return application.isPresent() && canDefer(stored)
+                    ? defer(application.get(), stored, health)
+                    : assemble(stored, health);
         } catch (RuntimeException | Error e) {
-            env.closeSequence().run();
+            basics.closeSequence().run();
             if (e instanceof StartException failure && failure.getCause() instanceof DamagedException damage) {
-                throw new StartException(failure.reason(), damage.describe(env.wording()), damage);
+                throw new StartException(failure.reason(), damage.describe(basics.wording()), damage);
             }
             throw e;
         } finally {
@@ -122,27 +125,83 @@ final class NodeAssembly {
         }
     }
 
+    /**
+     * Returns whether the node can start after its application. Without a database, a deployment depends on the join, so
+     * the node starts as early as possible. A node that might fail also starts at once, so that its error stops the
+     * application. That is a node that has an unknown JGroups version, cannot listen now, or has to create the drivers of hooks.
+     */
+    private boolean canDefer(NodeData stored) {
+        return config.start().discovery().database()
+                && JGroupsVersions.appearsSupported()
+                && DriverSettings.of(config).isEmpty()
+                && new PortSelection(config, stored.directory().path()).canListen();
+    }
+
+    private Awa defer(ApplicationStart application, NodeData stored, HealthSetup health) {
+        var start = new DeferredStart(
+                threads, DeferredStart.MAX_DELAY, () -> assemble(stored, health), basics.closeSequence());
+        start.arm();
+        var unused = application.completion().thenRun(start::begin);
+        DataDirectory data = stored.directory();
+        return new DeferredAwa(
+                start,
+                new UnstartedNode(
+                        config.identity().cluster(),
+                        threads.node(),
+                        data.identity().node(),
+                        stored.security(),
+                        data.path(),
+                        basics.wallClock(),
+                        health.description(),
+                        health.checks()));
+    }
+
+    /** Creates the environment. The time limits of the startup count from this call. */
+    private NodeEnvironment createEnvironment() {
+        LongSupplier nanos = System::nanoTime;
+        var mailbox = new Mailbox();
+        return new NodeEnvironment(
+                basics.plan(),
+                config,
+                basics.wording(),
+                threads,
+                nanos,
+                basics.wallClock(),
+                new SplittableRandom(new SecureRandom().nextLong()),
+                new CpuLimit(new CpuGroup(Path.of("/")), nanos.getAsLong()),
+                basics.closeSequence(),
+                new Lifecycle(),
+                mailbox,
+                new PendingCalls(mailbox, basics.plan().standalone() ? StartupWait.none() : new StartupWait(nanos)),
+                new MessageReceiver(mailbox, nanos));
+    }
+
     /** Creates and starts the components. They are later closed in the reverse order of their creation. */
-    private Awa assemble() {
-        var opened = new NodeResources(env, replacements);
+    private CoreAwa assemble(NodeData stored, HealthSetup healthSetup) {
+        NodeEnvironment env = createEnvironment();
+        var opened = new NodeResources(env, stored, replacements);
         var running = new NodeRuntime(env, opened);
         running.start();
         var active = new ControllerSetup(env, opened, running);
         active.followSnapshots();
-        NodeHealthParts health = HealthSetup.of(env, running);
-        CoreAwa awa = createApi(opened, running, active, health);
-        opened.startMode().abandoned().ifPresent(directory -> reportUntilJoined(awa, directory.problem()));
-        beginWork(opened, running, active, health, awa);
+        NodeHealthParts health = healthSetup.connect(env, running);
+        CoreAwa awa = createApi(env, opened, running, active, health);
+        stored.startMode().abandoned().ifPresent(directory -> reportUntilJoined(env, awa, directory.problem()));
+        beginWork(env, opened, running, active, health, awa);
         return awa;
     }
 
-    private void reportUntilJoined(CoreAwa awa, Problem problem) {
+    private static void reportUntilJoined(NodeEnvironment env, CoreAwa awa, Problem problem) {
         LOG.warn("node={} {}; {}", env.name(), problem.message(), problem.remedy());
         awa.addProblemSource(() -> env.lifecycle().hasJoined() ? List.of() : List.of(problem));
     }
 
     private CoreAwa createApi(
-            NodeResources opened, NodeRuntime running, ControllerSetup active, NodeHealthParts health) {
+            NodeEnvironment env,
+            NodeResources opened,
+            NodeRuntime running,
+            ControllerSetup active,
+            NodeHealthParts health) {
         SnapshotHolder snapshots = running.snapshots();
         StatusAssembler statusAssembler = running.status();
         Controllers controllers = active.controllers();
@@ -194,7 +253,12 @@ final class NodeAssembly {
     }
 
     private void beginWork(
-            NodeResources opened, NodeRuntime running, ControllerSetup active, NodeHealthParts health, CoreAwa awa) {
+            NodeEnvironment env,
+            NodeResources opened,
+            NodeRuntime running,
+            ControllerSetup active,
+            NodeHealthParts health,
+            CoreAwa awa) {
         Controllers controllers = active.controllers();
         DataDirectory data = opened.data();
         Channel channel = opened.channel();
@@ -248,7 +312,7 @@ final class NodeAssembly {
 
     private void watchSharedSettings(NodeRuntime running) {
         var shared = new SharedSettings(config);
-        var watch = env.closeSequence()
+        var watch = basics.closeSequence()
                 .add(new SharedSettingsWatch(
                         threads,
                         () -> running.snapshots().latest().settings(),

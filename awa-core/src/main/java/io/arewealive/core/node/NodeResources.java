@@ -1,7 +1,6 @@
 package io.arewealive.core.node;
 
 import io.arewealive.StartException;
-import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.network.Channel;
 import io.arewealive.core.network.HostChannels;
@@ -9,45 +8,29 @@ import io.arewealive.core.network.JGroupsChannel;
 import io.arewealive.core.network.setup.ChannelOptions;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.Disk;
-import io.arewealive.core.storage.log.FileLog;
-import io.arewealive.core.storage.log.LogOptions;
-import io.arewealive.core.storage.pool.Dependence;
 import io.arewealive.node.NodeId;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.management.MBeanServer;
 
-/** Opens the keys, files and connections of a node. */
+/** Opens the keys and the channel of a node. */
 final class NodeResources {
-
-    private static final AsyncLogger LOG = AsyncLogger.of(NodeResources.class);
 
     private final NodeEnvironment env;
     private final AwaConfig config;
     private final Threads threads;
-    private final Storage storage;
+    private final NodeData stored;
     private final DataDirectory data;
     private final Optional<ClusterKeys> keys;
     private final MachineSetup machineSetup;
-    private final FileLog log;
-    private final StartMode startMode;
-    private final Optional<UUID> cluster;
     private final Channel channel;
-    private volatile boolean needsDatabase = true;
-    private volatile Supplier<Dependence> dependence = () -> Dependence.NONE;
-    private CompletableFuture<Void> writersClosed = CompletableFuture.completedFuture(null);
 
     /** Lets tests replace the transport, and access the channel and the disks. */
     record Replacements(
@@ -55,42 +38,23 @@ final class NodeResources {
             BiConsumer<NodeId, JGroupsChannel> onChannel,
             UnaryOperator<Disk> disks) {}
 
-    NodeResources(NodeEnvironment env, Replacements replacements) {
+    NodeResources(NodeEnvironment env, NodeData stored, Replacements replacements) {
         this.env = env;
         this.config = env.config();
         this.threads = env.threads();
-        var keySource = new KeySource(config, env.wallClock());
-        Optional<ClusterKeys> fileKeys = keySource.openFile();
-        this.storage = env.closeSequence()
-                .add(new Storage(
-                        config, env.plan(), env.wallClock(), threads, () -> needsDatabase, () -> dependence.get()));
-        if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
-            HeapCheck.ofProcess().requireRoomFor(config, env.wording());
-        }
-        config.place()
-                .directory()
-                .filter(DataDirectory::isNew)
-                .ifPresent(unused -> StartMode.requireStartMode(env.plan(), config, env.wording()));
-        DataOpener.Opened opened = new DataOpener(config, replacements.disks(), env.nanos())
-                .open(storage.discoveryTable()
-                        .map(table -> new DatabaseCheck(
-                                threads, config, table, env.plan().failFast())));
-        this.data = opened.data();
-        env.closeSequence().add(this::releaseWhenClosed);
-        this.keys = config.start().discovery().keysInDatabase()
-                ? storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), env.closeSequence()))
-                : fileKeys;
+        this.stored = stored;
+        this.data = stored.directory();
+        this.keys = stored.openKeys();
         this.machineSetup = new MachineSetup(
                 config,
-                keys.isPresent(),
+                stored.security(),
                 HostChannels.of(env.plan()).isPresent(),
-                () -> storage.discoveryTable()
+                () -> stored.storage()
+                        .discoveryTable()
                         .filter(DiscoveryTable::isInProcess)
                         .isPresent(),
                 env.wording().style());
-        this.log = opened.log().orElseGet(() -> data.openLog(LogOptions.standard(), env.nanos()));
-        this.startMode = new StartMode(env.plan(), config, data, env.nanos(), env.wallClock()::millis);
-        this.cluster = startMode.cluster(env.wording());
+        StartMode startMode = stored.startMode();
         try {
             this.channel = new PortSelection(config, data.path()).open(listen -> openChannel(listen, replacements));
         } catch (StartException e) {
@@ -99,8 +63,8 @@ final class NodeResources {
         startMode.storeSettings(channel.port());
     }
 
-    Storage storage() {
-        return storage;
+    NodeData stored() {
+        return stored;
     }
 
     DataDirectory data() {
@@ -115,45 +79,8 @@ final class NodeResources {
         return machineSetup;
     }
 
-    FileLog log() {
-        return log;
-    }
-
-    StartMode startMode() {
-        return startMode;
-    }
-
-    Optional<UUID> cluster() {
-        return cluster;
-    }
-
     Channel channel() {
         return channel;
-    }
-
-    void setNeedsDatabase(boolean needs) {
-        needsDatabase = needs;
-    }
-
-    void setDependence(Supplier<Dependence> source) {
-        dependence = source;
-    }
-
-    /** Keeps the data directory locked until a writer of its files has closed. */
-    void keepLockedUntil(CompletableFuture<Void> writerClosed) {
-        writersClosed = CompletableFuture.allOf(writersClosed, writerClosed);
-    }
-
-    private void releaseWhenClosed() {
-        CompletableFuture<Void> unused = writersClosed.thenRun(this::release);
-    }
-
-    private void release() {
-        try {
-            data.close();
-        } catch (IOException e) {
-            LOG.warn("node={} closing the data directory failed: {}", env.name(), e.toString());
-        }
     }
 
     private Channel openChannel(ChannelOptions.Listen listen, Replacements replacements) {
@@ -166,7 +93,8 @@ final class NodeResources {
                 listen,
                 Optional.of(config.identity().host())
                         .filter(host -> !host.equals(config.network().bind()))
-                        .map(host -> new ChannelOptions.Advertised(host, port.orElse(0), startMode.previousAddress())),
+                        .map(host -> new ChannelOptions.Advertised(
+                                host, port.orElse(0), stored.startMode().previousAddress())),
                 config.start().join().stream().map(HostPort::toString).toList(),
                 machineSetup.timing(),
                 ChannelOptions.Transport.TCP,

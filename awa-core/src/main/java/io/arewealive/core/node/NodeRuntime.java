@@ -81,16 +81,16 @@ final class NodeRuntime {
         this.threads = env.threads();
         this.opened = opened;
         this.tieBreakerLog = new TieBreakerLog(env.name(), env.nanos());
-        Storage storage = opened.storage();
+        Storage storage = opened.stored().storage();
         DataDirectory data = opened.data();
         Channel channel = opened.channel();
-        Optional<UUID> cluster = opened.cluster();
+        Optional<UUID> cluster = opened.stored().cluster();
         Node self = opened.machineSetup().self(data.identity().node(), channel.port());
         env.lifecycle()
                 .starting(new FirstJoin(
                         data.identity().clusterId().isPresent(), env.nanos().getAsLong()));
-        RecoveredState recovered = cluster.isPresent() ? opened.log().recovered() : RecoveredState.empty();
-        boolean mayBootstrap = opened.startMode().abandoned().isEmpty();
+        RecoveredState recovered = cluster.isPresent() ? opened.stored().log().recovered() : RecoveredState.empty();
+        boolean mayBootstrap = opened.stored().startMode().abandoned().isEmpty();
         var machine = new NodeMachine(
                         opened.machineSetup().setup(self, data, mayBootstrap, () -> hasReceivers.getAsBoolean()),
                         cluster,
@@ -143,16 +143,16 @@ final class NodeRuntime {
                 env.mailbox(),
                 env.wallClock()::instant,
                 () -> storage.retention(snapshots.latest().settings()));
-        opened.keepLockedUntil(store.closed());
+        opened.stored().keepLockedUntil(store.closed());
         env.closeSequence().add(store);
         this.writer = new LogWriter(
                 threads,
-                opened.log(),
+                opened.stored().log(),
                 env.mailbox(),
                 (wanted, total, bytes) ->
                         channel.send(wanted.to(), chunk(data.identity().epoch(), wanted, total, bytes)),
-                opened.startMode().identityStore(opened.log(), channel));
-        opened.keepLockedUntil(writer.closed());
+                opened.stored().startMode().identityStore(opened.stored().log(), channel));
+        opened.stored().keepLockedUntil(writer.closed());
         env.closeSequence().add(writer);
         var reachabilityCheck = env.closeSequence()
                 .add(new ReachabilityCheck(
@@ -189,7 +189,7 @@ final class NodeRuntime {
 
     void start() {
         writer.start();
-        store.start(storeDelay(opened.cluster().isPresent()));
+        store.start(storeDelay(opened.stored().cluster().isPresent()));
         loop.start();
     }
 
@@ -234,7 +234,7 @@ final class NodeRuntime {
     }
 
     boolean hasDiscovery() {
-        return opened.storage().discoveryTable().isPresent();
+        return opened.stored().storage().discoveryTable().isPresent();
     }
 
     void setHasReceivers(BooleanSupplier source) {
@@ -296,8 +296,9 @@ final class NodeRuntime {
     private void published(NodeSnapshot snapshot) {
         env.lifecycle().published(snapshot);
         env.calls().startup().published(snapshot);
-        opened.setNeedsDatabase(!snapshot.status().quorum()
-                || snapshot.status().voters().contains(snapshot.status().viewer()));
+        opened.stored()
+                .setNeedsDatabase(!snapshot.status().quorum()
+                        || snapshot.status().voters().contains(snapshot.status().viewer()));
         updateKeyExpiry();
         knownNodesWriter.ifPresent(each -> each.update(snapshot));
         tieBreakerLog.update(snapshot.status());

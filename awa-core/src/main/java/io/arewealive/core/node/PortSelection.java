@@ -14,7 +14,9 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Selects the port on which a node listens. */
@@ -41,6 +43,33 @@ record PortSelection(AwaConfig config, Optional<Path> dataDirectory) {
         }
         return opener.apply(new ChannelOptions.Listen(
                 bind, config.usesAnyPort() ? anyFreePort() : ChannelOptions.DEFAULT_PORT, false));
+    }
+
+    /**
+     * Returns whether this node's host names resolve, and it could listen on a port now. This is much faster than opening
+     * the channel.
+     */
+    boolean canListen() {
+        OptionalInt fixed = config.identity().port();
+        var listen = new ChannelOptions.Listen(
+                config.network().bind(), fixed.orElse(ChannelOptions.DEFAULT_PORT), fixed.isPresent());
+        IntStream ports =
+                config.usesAnyPort() ? IntStream.of(0) : IntStream.rangeClosed(listen.port(), listen.lastPort());
+        try {
+            InetAddress unused = InetAddress.getByName(config.identity().host());
+            InetAddress bind = InetAddress.getByName(config.network().bind());
+            return ports.anyMatch(port -> isFree(bind, port));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static boolean isFree(InetAddress bind, int port) {
+        try (var socket = new ServerSocket(port, 1, bind)) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Returns the port from the previous startup, which other nodes already know. */

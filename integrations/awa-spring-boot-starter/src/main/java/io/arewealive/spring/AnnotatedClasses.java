@@ -2,6 +2,7 @@ package io.arewealive.spring;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.List;
 import org.springframework.aop.ClassFilter;
 import org.springframework.util.ReflectionUtils;
 
@@ -13,6 +14,21 @@ import org.springframework.util.ReflectionUtils;
  */
 record AnnotatedClasses(Class<? extends Annotation> annotation) implements ClassFilter {
 
+    /** Packages that declare most of an application's beans, but none with a task. Not all of Spring, whose samples may. */
+    private static final List<String> FRAMEWORKS = List.of(
+            "java.",
+            "jakarta.",
+            "com.zaxxer.",
+            "org.hibernate.",
+            "org.springframework.aop.",
+            "org.springframework.beans.",
+            "org.springframework.boot.",
+            "org.springframework.context.",
+            "org.springframework.data.",
+            "org.springframework.orm.",
+            "org.springframework.transaction.",
+            "org.springframework.web.");
+
     @Override
     public boolean matches(Class<?> type) {
         try {
@@ -23,8 +39,10 @@ record AnnotatedClasses(Class<? extends Annotation> annotation) implements Class
     }
 
     private boolean hasAnnotatedMethod(Class<?> type) {
-        if (type.getName().startsWith("java.")) {
-            return false;
+        for (String framework : FRAMEWORKS) {
+            if (type.getName().startsWith(framework)) {
+                return false;
+            }
         }
         for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
             if (method.isAnnotationPresent(annotation)) {

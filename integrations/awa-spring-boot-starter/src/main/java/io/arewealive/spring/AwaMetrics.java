@@ -42,7 +42,7 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
                         "awa.leases.lost",
                         recent,
                         each -> each.node().failover().lostLeases())
-                .tag("cluster", recent.get().cluster())
+                .tag("cluster", recent.cluster())
                 .description("Leases that this instance could not renew in time")
                 .register(registry);
         for (JobState state : JobState.values()) {
@@ -57,7 +57,7 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
         }
         jobNames.get()
                 .forEach(name -> Gauge.builder("awa.job.last.success.timestamp", () -> lastSuccess(name))
-                        .tags("cluster", recent.get().cluster(), "name", name)
+                        .tags("cluster", recent.cluster(), "name", name)
                         .baseUnit("seconds")
                         .description("When the last successful run of a job ended")
                         .register(registry));
@@ -100,7 +100,7 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
 
     private Gauge.Builder<?> gauge(String name, String description, ToLongFunction<ClusterStatus> value) {
         return Gauge.builder(name, () -> value.applyAsLong(recent.get()))
-                .tag("cluster", recent.get().cluster())
+                .tag("cluster", recent.cluster())
                 .description(description);
     }
 

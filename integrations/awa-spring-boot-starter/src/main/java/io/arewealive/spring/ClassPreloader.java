@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import javax.sql.DataSource;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -16,6 +17,9 @@ import org.springframework.core.io.ClassPathResource;
  * Loads the classes that a node needs at startup on a background thread, while Spring creates other beans. Without
  * this, the main thread spends almost half of the node's startup time on loading and verifying classes.
  *
+ * <p>The list has two parts, separated by an empty line. An application with a database needs only the first part,
+ * because it just checks its node's setup before it is ready.
+ *
  * <p>The classes are not initialized. A static initializer could read a system property before the application has set
  * it, or deadlock with an initializer on the main thread.
  */
@@ -27,6 +31,7 @@ final class ClassPreloader implements BeanFactoryPostProcessor, DisposableBean {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
     private final Thread thread = new Thread(this::loadAll, "awa-preload");
+    private volatile boolean hasDatabase;
     private volatile boolean isStopped;
 
     @Override
@@ -34,6 +39,7 @@ final class ClassPreloader implements BeanFactoryPostProcessor, DisposableBean {
         if (Runtime.getRuntime().availableProcessors() > 1
                 && !SpringProperties.getFlag(IGNORE)
                 && !NativeDetector.inNativeImage()) {
+            hasDatabase = beans.getBeanNamesForType(DataSource.class, false, false).length > 0;
             thread.setDaemon(true);
             thread.start();
         }
@@ -50,7 +56,7 @@ final class ClassPreloader implements BeanFactoryPostProcessor, DisposableBean {
     private void loadAll() {
         try {
             for (String name : classNames()) {
-                if (isStopped) {
+                if (isStopped || (hasDatabase && name.isEmpty())) {
                     return;
                 }
                 load(name);

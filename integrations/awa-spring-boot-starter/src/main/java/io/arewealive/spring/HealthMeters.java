@@ -43,7 +43,7 @@ final class HealthMeters {
     }
 
     static void register(RecentStatus recent, MeterRegistry registry) {
-        Tags cluster = Tags.of("cluster", recent.get().cluster());
+        Tags cluster = Tags.of("cluster", recent.cluster());
         var meters = new HealthMeters(recent, registry, cluster);
         Gauge.builder("awa.health.checks", meters::updateAndCountChecks)
                 .description("Results of health checks on all nodes")

@@ -5,6 +5,7 @@ import io.arewealive.failover.JobStatus;
 import io.arewealive.internal.AnonymousStatus;
 import io.arewealive.internal.show.Words;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -59,6 +60,9 @@ record NodeHealth(String status, Map<String, Object> details) {
                         .toList());
         if (refusal.isPresent()) {
             details.put("refusal", refusal.get());
+            return new NodeHealth("DOWN", details);
+        }
+        if (awa.localState().phase() == LocalState.Phase.FAILED) {
             return new NodeHealth("DOWN", details);
         }
         return new NodeHealth(cluster.quorum() ? "UP" : "UNKNOWN", details);

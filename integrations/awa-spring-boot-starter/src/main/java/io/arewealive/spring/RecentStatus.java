@@ -1,6 +1,7 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
+import io.arewealive.internal.ClusterName;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -21,6 +22,11 @@ final class RecentStatus implements Supplier<ClusterStatus> {
 
     Awa node() {
         return awa.get();
+    }
+
+    /** Returns the name of the cluster, without starting the node. */
+    String cluster() {
+        return awa.get() instanceof ClusterName node ? node.clusterName() : get().cluster();
     }
 
     @Override

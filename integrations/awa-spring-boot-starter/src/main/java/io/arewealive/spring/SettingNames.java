@@ -5,11 +5,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds the setting that a property or an environment variable refers to. The lookup needs the list of all settings,
@@ -33,16 +36,25 @@ final class SettingNames {
     /** The key of a matched setting, and the list index if the property is one element of a list. */
     record Match(String key, Optional<Integer> index) {}
 
-    private record Template(String name, Pattern spellings) {
+    /**
+     * The key of a setting or a family.
+     *
+     * @param start the letters and digits with which every spelling begins
+     */
+    private record Template(String name, String start, Supplier<Pattern> spellings) {
 
         static Template of(String name) {
+            int end = name.contains(PLACEHOLDER) ? name.indexOf(PLACEHOLDER) : name.length();
+            return new Template(name, letters(name.substring(0, end)), SingletonSupplier.of(() -> compile(name)));
+        }
+
+        private static Pattern compile(String name) {
             String relaxed = name.replace("-", "[-_]?").replace(".", "[._]").replace(PLACEHOLDER, "(?<name>[\\w-]+)");
-            return new Template(
-                    name, Pattern.compile(relaxed + "(?:[\\[_](?<index>\\d{1,3})[\\]_]?)?", Pattern.CASE_INSENSITIVE));
+            return Pattern.compile(relaxed + "(?:[\\[_](?<index>\\d{1,3})[\\]_]?)?", Pattern.CASE_INSENSITIVE);
         }
 
         Optional<Match> match(String property) {
-            Matcher matcher = spellings.matcher(property);
+            Matcher matcher = spellings.get().matcher(property);
             if (!matcher.matches()) {
                 return Optional.empty();
             }
@@ -52,8 +64,15 @@ final class SettingNames {
         }
     }
 
+    private static String letters(String name) {
+        return name.replace("-", "").replace("_", "").replace(".", "").toLowerCase(Locale.ROOT);
+    }
+
     Optional<Match> find(String property) {
+        String letters = letters(property);
         return templates.stream()
+                .filter(template ->
+                        letters.startsWith(template.start())) // compiling all patterns would delay the startup
                 .flatMap(template -> template.match(property).stream())
                 .findFirst();
     }

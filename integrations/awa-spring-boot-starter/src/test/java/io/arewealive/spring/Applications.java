@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.AbstractEnvironment;
 
@@ -21,10 +22,18 @@ final class Applications implements AutoCloseable {
     private final List<ConfigurableApplicationContext> started = new ArrayList<>();
 
     ConfigurableApplicationContext start(List<Class<?>> beans, String... properties) {
+        return start(context -> {}, beans, properties);
+    }
+
+    ConfigurableApplicationContext start(
+            ApplicationContextInitializer<ConfigurableApplicationContext> initializer,
+            List<Class<?>> beans,
+            String... properties) {
         var application = new SpringApplication(Stream.concat(beans.stream(), Stream.of(AwaAutoConfiguration.class))
                 .toArray(Class<?>[]::new));
         application.setEnvironment(new AbstractEnvironment() {});
         application.setRegisterShutdownHook(false);
+        application.addInitializers(initializer);
         application.setDefaultProperties(Map.of(
                 "spring.main.banner-mode",
                 "off",

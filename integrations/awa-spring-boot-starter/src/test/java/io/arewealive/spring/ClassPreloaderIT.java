@@ -19,6 +19,7 @@ import org.hsqldb.jdbc.JDBCDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.annotation.Bean;
 
@@ -36,7 +37,11 @@ class ClassPreloaderIT {
     @Test
     @Tag("slow")
     void listMatchesTheClassesThatNodesLoad() throws Exception {
-        List<String> loaded = matches(LOADED, classLog(TwoInstances.class, "-D" + ClassPreloader.IGNORE + "=true"));
+        String[] parts = classLog(TwoInstances.class, "-D" + ClassPreloader.IGNORE + "=true")
+                .split(Pattern.quote(Checked.class.getName() + " source"), 2);
+        List<String> loaded = new ArrayList<>(matches(LOADED, parts[0]));
+        loaded.add("");
+        loaded.addAll(matches(LOADED, parts[1]));
         if (Boolean.getBoolean("test.record")) {
             Files.writeString(LIST, String.join("\n", loaded) + "\n");
         }
@@ -62,6 +67,16 @@ class ClassPreloaderIT {
 
     @Test
     @Tag("slow")
+    void loadsOnlyTheClassesOfTheChecksWithADatabase() throws Exception {
+        List<String> loaded =
+                matches(LOADED, classLog(OnlyPreloading.class, "-XX:ActiveProcessorCount=2", "-Dtest.database=true"));
+
+        assertTrue(loaded.contains("io.arewealive.core.node.NodeData"));
+        assertFalse(loaded.contains("org.jgroups.JChannel"));
+    }
+
+    @Test
+    @Tag("slow")
     void loadsNothingOnASingleCore() throws Exception {
         assertEquals(List.of(), matches(LOADED, classLog(OnlyPreloading.class, "-XX:ActiveProcessorCount=1")));
     }
@@ -77,8 +92,9 @@ class ClassPreloaderIT {
         assertFalse(threads.stream().anyMatch(Thread::isAlive));
     }
 
-    private String classLog(Class<?> main, String option) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(option, "-Xlog:class+load,class+init:file=classes.log:none"));
+    private String classLog(Class<?> main, String... options) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(options));
+        arguments.add("-Xlog:class+load,class+init:file=classes.log:none");
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         try (var program = new JavaProgram(directory, arguments)) {
             assertEquals(0, program.awaitExit(), program.output());
@@ -102,11 +118,23 @@ class ClassPreloaderIT {
         private OnlyPreloading() {}
 
         public static void main(String... args) throws InterruptedException {
-            new ClassPreloader().postProcessBeanFactory(new DefaultListableBeanFactory());
+            var beans = new DefaultListableBeanFactory();
+            if (Boolean.getBoolean("test.database")) {
+                beans.registerSingleton("dataSource", new JDBCDataSource());
+            }
+            new ClassPreloader().postProcessBeanFactory(beans);
             for (Thread thread : preloadThreads()) {
                 thread.join();
             }
         }
+    }
+
+    /** Is loaded when the node's setup has been checked, and so separates the two parts of the list. */
+    static final class Checked {
+
+        private Checked() {}
+
+        static void load() {}
     }
 
     /** Starts two instances with a database and TLS. Halts after the second has joined, to omit the shutdown's classes. */
@@ -118,6 +146,11 @@ class ClassPreloaderIT {
             database.setUrl("jdbc:hsqldb:mem:shop");
             database.setUser("SA");
             return database;
+        }
+
+        @Bean
+        SmartInitializingSingleton endOfFirstPart() {
+            return () -> Checked.load();
         }
 
         public static void main(String... args) throws InterruptedException {

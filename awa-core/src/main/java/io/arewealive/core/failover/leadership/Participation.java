@@ -259,7 +259,7 @@ public final class Participation implements Leadership, LeaderCalls {
     public synchronized void addListener(LeadershipListener listener) {
         Objects.requireNonNull(listener, "listener");
         if (closed) {
-            throw new IllegalStateException("the leadership object for " + name + " is closed; request a new one");
+            throw closed(name);
         }
         listeners.put(listener, NOT_NOTIFIED);
         noteWork(listener instanceof LeaderTaskRun || !(listener instanceof StoppableListener));
@@ -268,6 +268,11 @@ public final class Participation implements Leadership, LeaderCalls {
             loader = Thread.currentThread().getContextClassLoader();
         }
         notifySoon();
+    }
+
+    /** Returns the error for the use of a closed leadership. */
+    public static IllegalStateException closed(String name) {
+        return new IllegalStateException("the leadership object for " + name + " is closed; request a new one");
     }
 
     private void notifySoon() {

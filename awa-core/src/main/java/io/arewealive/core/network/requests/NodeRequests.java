@@ -80,7 +80,8 @@ public final class NodeRequests implements Requests, AutoCloseable {
         return () -> handlers.remove(topic, handler);
     }
 
-    private static void requireTopic(String topic) {
+    /** Throws an {@link IllegalArgumentException} if the topic is invalid. */
+    public static void requireTopic(String topic) {
         if (topic.isBlank() || topic.length() > MAX_TOPIC) {
             throw new IllegalArgumentException("a topic has 1 to " + MAX_TOPIC + " characters");
         }

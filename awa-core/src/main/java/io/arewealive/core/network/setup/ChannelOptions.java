@@ -59,6 +59,14 @@ public record ChannelOptions(
      * @param portIsFixed whether the operator has chosen the port; otherwise the next nine ports are also tried
      */
     public record Listen(String host, int port, boolean portIsFixed) {
+
+        private static final int ADDITIONAL_PORTS = 9;
+
+        /** Returns the last port that is tried. */
+        public int lastPort() {
+            return portIsFixed ? port : Math.min(65_535, port + ADDITIONAL_PORTS);
+        }
+
         /** Checks the port. */
         public Listen {
             Objects.requireNonNull(host, "host");

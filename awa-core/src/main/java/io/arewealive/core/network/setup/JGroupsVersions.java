@@ -2,7 +2,9 @@ package io.arewealive.core.network.setup;
 
 import io.arewealive.StartException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.jgroups.Version;
 import org.jgroups.util.Tuple;
@@ -25,6 +27,22 @@ public final class JGroupsVersions {
                     StartException.Reason.INCOMPLETE,
                     "JGroups " + Version.printVersion() + " is on the class path; AWA works with " + TESTED
                             + ": set the version of org.jgroups:jgroups in the build of the application");
+        }
+    }
+
+    /**
+     * Returns true if the version file of JGroups names a tested version. Unlike {@link #requireSupported}, this
+     * initializes no class of JGroups, which is slow.
+     */
+    public static boolean appearsSupported() {
+        try (InputStream file = Version.class.getResourceAsStream("/" + Version.VERSION_FILE)) {
+            var properties = new Properties();
+            properties.load(file == null ? InputStream.nullInputStream() : file);
+            return properties
+                    .getProperty(Version.VERSION_PROPERTY, "")
+                    .matches(MAJOR + "\\.[" + OLDEST_MINOR + "-" + NEWEST_MINOR + "]\\..*");
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -4,6 +4,7 @@ import io.arewealive.Awa;
 import io.arewealive.StartException;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.NodeFailover;
 import io.arewealive.core.failover.lock.StoredLock;
 import io.arewealive.core.fleet.command.CommandDispatcher;
 import io.arewealive.core.health.NodeHealthParts;
@@ -15,7 +16,6 @@ import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
-import io.arewealive.failover.Failover;
 import io.arewealive.failover.LockStatus;
 import io.arewealive.health.HealthCheck;
 import io.arewealive.health.HealthOptions;
@@ -40,7 +40,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, T
 
     private final SnapshotHolder snapshots;
     private final StatusAssembler statusAssembler;
-    private final Failover failover;
+    private final NodeFailover failover;
     private final CoreMonitoring monitoring;
     private final NodeHealthParts health;
     private final NodeRequests requests;
@@ -55,7 +55,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, T
     public CoreAwa(
             Sources sources,
             CommandSubmitter commands,
-            Failover failover,
+            NodeFailover failover,
             CoreMonitoring.Registries registries,
             NodeHealthParts health,
             NodeRequests requests,
@@ -131,7 +131,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources, T
     }
 
     @Override
-    public Failover failover() {
+    public NodeFailover failover() {
         return failover;
     }
 

@@ -1,0 +1,5 @@
+/** Stands in for a node that starts after its application, so that the two do not compete for CPU time. */
+@NullMarked
+package io.arewealive.core.node.deferred;
+
+import org.jspecify.annotations.NullMarked;
