@@ -13,6 +13,7 @@ import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,22 @@ class NodesWithoutDatabaseTest {
 
         cluster.settle(SOON, 3);
         assertTrue(has(3, "first") && has(3, "second"));
+    }
+
+    @Test
+    void serverDoesNotBlameTheDatabaseForSlowDisks() {
+        List.of(2, 3).forEach(database::start);
+        database.startWithout(LocalCluster.node(4), QuorumNeed.NONE);
+        cluster.run(LONG);
+        cluster.syncNanos = Duration.ofMinutes(1).toNanos();
+        cluster.client.write(1, cluster.client.newCommandId(1), new KvWrite.Set("key", KvValue.of("value"), 0), LONG);
+
+        cluster.runUntil(
+                Duration.ofSeconds(50),
+                "a stall",
+                () -> status(4).problems().stream().anyMatch(each -> each.code() == ProblemCode.WRITES_STALLED));
+
+        assertFalse(status(4).problems().toString().contains("the database fails"), cluster::describe);
     }
 
     @ParameterizedTest
