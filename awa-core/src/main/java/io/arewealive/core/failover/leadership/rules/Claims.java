@@ -27,6 +27,7 @@ final class Claims {
 
     private final LeadershipWrites writes;
     private final List<LeadershipDecision.Claim> due = new ArrayList<>();
+    private boolean hasCounted;
     private int open;
     private int peakVacancies;
 
@@ -34,8 +35,12 @@ final class Claims {
         this.writes = writes;
     }
 
-    /** Counts the open claims and the vacancies. Called at the beginning of an evaluation. */
-    void begin(Collection<HeldLeadership> leaderships, ClusterSnapshot snapshot) {
+    /** Counts the open claims and the vacancies, once in each evaluation that finds a vacancy. */
+    void vacancyFound(Collection<HeldLeadership> leaderships, ClusterSnapshot snapshot) {
+        if (hasCounted) {
+            return;
+        }
+        hasCounted = true;
         int vacancies = 0;
         open = 0;
         for (HeldLeadership each : leaderships) {
@@ -47,7 +52,7 @@ final class Claims {
                     ? 1
                     : 0;
         }
-        peakVacancies = vacancies == 0 ? 0 : Math.max(vacancies, peakVacancies);
+        peakVacancies = Math.max(vacancies, peakVacancies);
     }
 
     /** Returns the number of leaderships in the current mass election; 0 if there is none. */
@@ -63,7 +68,7 @@ final class Claims {
         due.add(claim);
     }
 
-    /** Sends the claims that were added. */
+    /** Sends the claims that were added. Called at the end of each evaluation. */
     void flush(long nowNanos) {
         if (due.size() <= MAX_SINGLE) {
             due.forEach(claim -> writes.add(claim, nowNanos));
@@ -83,5 +88,7 @@ final class Claims {
             }
         }
         due.clear();
+        peakVacancies = hasCounted ? peakVacancies : 0;
+        hasCounted = false;
     }
 }

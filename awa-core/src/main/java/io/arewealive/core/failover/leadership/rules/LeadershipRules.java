@@ -319,7 +319,7 @@ public final class LeadershipRules {
         ClusterSnapshot free = snapshot.without(left.keySet());
         left.forEach((name, each) -> releaseOrphaned(name, each, free));
         updatePlan(free);
-        claims.begin(leaderships.values(), free);
+
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
             candidacies.update(leadership.candidate, failures, failing, snapshot, nowNanos);
@@ -429,6 +429,7 @@ public final class LeadershipRules {
             wakeAt(leadership.claimableNanos(nowNanos));
         } else if (snapshot.quorum()) {
             long since = leadership.seenVacant(nowNanos);
+            claims.vacancyFound(leaderships.values(), snapshot);
             if (claims.areMany()
                     || (!leadership.candidate.hasWork() && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
                 return;
