@@ -56,12 +56,12 @@ final class Boot4Actuator {
         return health == null ? "UNKNOWN" : health.getStatus().getCode();
     }
 
-    /** Returns a {@code readinessState} indicator that also refuses traffic while the node is avoided. */
-    static Object readinessIndicator(ApplicationAvailability availability, BooleanSupplier isAvoided) {
+    /** Returns a {@code readinessState} indicator that also refuses traffic while the node is not ready for it. */
+    static Object readinessIndicator(ApplicationAvailability availability, BooleanSupplier isUnready) {
         return new ReadinessStateHealthIndicator(availability) {
             @Override
             protected AvailabilityState getState(ApplicationAvailability application) {
-                return isAvoided.getAsBoolean() ? ReadinessState.REFUSING_TRAFFIC : application.getReadinessState();
+                return isUnready.getAsBoolean() ? ReadinessState.REFUSING_TRAFFIC : application.getReadinessState();
             }
         };
     }

@@ -2,13 +2,14 @@ package io.arewealive.spring;
 
 import io.arewealive.Awa;
 import io.arewealive.status.Fitness;
+import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeKind;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.availability.ApplicationAvailability;
 
 /**
- * Makes the readiness probe fail while the node is {@linkplain Fitness#AVOIDED avoided} or drained, by replacing
+ * Makes the readiness probe fail while the node is {@linkplain Fitness#AVOIDED avoided} or drained, or if it could not start, by replacing
  * Actuator's {@code readinessState} indicator with a subclass.
  *
  * <p>The application's own readiness state is only read. Publishing a state instead would overwrite the application's
@@ -36,17 +37,22 @@ final class ReadinessPostProcessor implements BeanPostProcessor {
             return bean;
         }
         return type.equals(Boot3Actuator.READINESS)
-                ? Boot3Actuator.readinessIndicator(application, this::isAvoided)
-                : Boot4Actuator.readinessIndicator(application, this::isAvoided);
+                ? Boot3Actuator.readinessIndicator(application, this::isUnready)
+                : Boot4Actuator.readinessIndicator(application, this::isUnready);
     }
 
-    private boolean isAvoided() {
+    private boolean isUnready() {
         Awa node = awa.getIfUnique();
         return node != null
                 && OwnNode.of(node)
-                        .filter(own ->
+                        .map(own ->
                                 own.info().fitness() == Fitness.AVOIDED || (own.isDrained() && hasReadyInstance(node)))
-                        .isPresent();
+                        .orElseGet(() -> hasFailedToStart(node));
+    }
+
+    /** No other node can report this failure, and a rollout must not replace working instances with such instances. */
+    private static boolean hasFailedToStart(Awa node) {
+        return node.localState().phase() == LocalState.Phase.FAILED && node.awaitsFirstJoin();
     }
 
     /** Maintenance may be meant only to mute alerts, so it never takes the last instance out of service. */

@@ -49,8 +49,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.actuate.availability.ReadinessStateHealthIndicator;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContextInitializer;
@@ -320,6 +324,34 @@ class DeferredStartIT {
                     assertThrows(StartException.class, () -> awa.tryLock("report", TIMEOUT))
                             .reason());
         }
+    }
+
+    @Test
+    void nodeThatFailsLaterFailsTheReadinessProbe() throws IOException {
+        var other = new AtomicReference<ServerSocket>();
+
+        var context =
+                start(starting -> other.set(occupyPort()), ApplicationAvailabilityBean.class, ReadinessIT.Probes.class);
+
+        try (ServerSocket socket = Objects.requireNonNull(other.get())) {
+            awaiting().until(() -> !context.getBean(Awa.class).localState().isAlive());
+            assertEquals(Status.OUT_OF_SERVICE, readiness(context), socket::toString);
+        }
+    }
+
+    @Test
+    void nodeThatIsStillStartingDoesNotFailTheReadinessProbe() {
+        start(
+                context -> {
+                    AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+                    assertEquals(Status.UP, readiness(context));
+                },
+                ApplicationAvailabilityBean.class,
+                ReadinessIT.Probes.class);
+    }
+
+    private static Status readiness(ConfigurableApplicationContext context) {
+        return context.getBean(ReadinessStateHealthIndicator.class).health().getStatus();
     }
 
     @Test
