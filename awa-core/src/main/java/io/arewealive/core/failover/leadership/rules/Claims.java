@@ -16,9 +16,6 @@ final class Claims {
     /** Up to this many claims are sent one by one, which saves the renewal. */
     static final int MAX_SINGLE = 16;
 
-    /** More vacancies than this are a mass election, in which the first candidate needs more than one turn. */
-    static final int MAX_USUAL_VACANCIES = 50;
-
     /** Further claims wait, because their leases could expire before this node has renewed them. */
     static final int MAX_OPEN = 128;
 
@@ -29,19 +26,22 @@ final class Claims {
     private final List<LeadershipDecision.Claim> due = new ArrayList<>();
     private boolean hasCounted;
     private int open;
-    private int peakVacancies;
+    private int vacancies;
 
     Claims(LeadershipWrites writes) {
         this.writes = writes;
     }
 
-    /** Counts the open claims and the vacancies, once in each evaluation that finds a vacancy. */
-    void vacancyFound(Collection<HeldLeadership> leaderships, ClusterSnapshot snapshot) {
+    /**
+     * Returns the number of vacant leaderships. They and the open claims are counted once in each evaluation that finds a
+     * vacancy.
+     */
+    int countVacancies(Collection<HeldLeadership> leaderships, ClusterSnapshot snapshot) {
         if (hasCounted) {
-            return;
+            return vacancies;
         }
         hasCounted = true;
-        int vacancies = 0;
+        vacancies = 0;
         open = 0;
         for (HeldLeadership each : leaderships) {
             boolean isUnconfirmed =
@@ -52,12 +52,7 @@ final class Claims {
                     ? 1
                     : 0;
         }
-        peakVacancies = Math.max(vacancies, peakVacancies);
-    }
-
-    /** Returns the number of leaderships in the current mass election; 0 if there is none. */
-    int massElection() {
-        return peakVacancies > MAX_USUAL_VACANCIES ? peakVacancies : 0;
+        return vacancies;
     }
 
     boolean areMany() {
@@ -88,7 +83,7 @@ final class Claims {
             }
         }
         due.clear();
-        peakVacancies = hasCounted ? peakVacancies : 0;
+
         hasCounted = false;
     }
 }

@@ -71,6 +71,7 @@ final class HeldLeadership {
 
     private Optional<String> unreportedReason = Optional.empty();
     private OptionalLong vacantSince = OptionalLong.empty();
+    private int peakVacancies;
     private OptionalLong pausedUntil = OptionalLong.empty();
     private OptionalLong betterSince = OptionalLong.empty();
     private long stoppingSinceNanos;
@@ -163,10 +164,20 @@ final class HeldLeadership {
         return held.isPresent() && held.get().lease() == token;
     }
 
-    /** Records that the leadership is vacant, and returns when this node first saw the vacancy. */
-    long seenVacant(long nowNanos) {
+    /**
+     * Records that the leadership is vacant, and returns when this node first saw the vacancy.
+     *
+     * @param vacancies the number of leaderships that are vacant now
+     */
+    long seenVacant(int vacancies, long nowNanos) {
+        peakVacancies = vacantSince.isPresent() ? Math.max(vacancies, peakVacancies) : vacancies;
         vacantSince = OptionalLong.of(vacantSince.orElse(nowNanos));
         return vacantSince.getAsLong();
+    }
+
+    /** Returns the largest number of leaderships that were vacant at once during the current vacancy. */
+    int peakVacancies() {
+        return peakVacancies;
     }
 
     void seenHeld() {

@@ -23,6 +23,9 @@ import java.util.Optional;
  */
 final class LeaderPlacement {
 
+    /** More vacancies than this are a mass election, in which the first candidate needs more than one turn. */
+    private static final int MAX_USUAL_VACANCIES = 50;
+
     private final String name;
     private final ClusterSnapshot snapshot;
     private final Optional<PreviousHolder> before;
@@ -98,14 +101,14 @@ final class LeaderPlacement {
      * Like {@link #claimDelay(NodeId, LeaseTiming)}, but gives the first candidate a head start in a mass election.
      * Otherwise all nodes would claim the same leaderships, and slow each other down.
      *
-     * @param massElection the number of leaderships that have become vacant together; 0 if they are few
+     * @param vacancies the largest number of leaderships that were vacant together with this one
      * @param isEntering whether the node's own candidate record is not stored yet, so that its turn is not known
      */
-    Duration claimDelay(NodeId node, LeaseTiming timing, int massElection, boolean isEntering) {
+    Duration claimDelay(NodeId node, LeaseTiming timing, int vacancies, boolean isEntering) {
         Duration usual = claimDelay(node, timing);
         int turn = turnOf(node);
-        return massElection > 0 && (turn > 0 || isEntering)
-                ? Collections.max(List.of(usual, timing.claimDelay(turn).plus(timing.headStart(massElection))))
+        return vacancies > MAX_USUAL_VACANCIES && (turn > 0 || isEntering)
+                ? Collections.max(List.of(usual, timing.claimDelay(turn).plus(timing.headStart(vacancies))))
                 : usual;
     }
 

@@ -15,8 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,11 +56,8 @@ public final class LeadershipRules {
     /** How long this node must be avoided because of its health before it hands its leaderships over. */
     static final Duration HEALTH_GRACE = Duration.ofSeconds(30);
 
-    /** The maximum number of leases that one log entry renews. */
-    private static final int MAX_LEASES_PER_RENEWAL = 500;
-
     /** Above this number of leaderships, renewals and candidate records are batched into shared writes. */
-    private static final int FEW = 4;
+    static final int FEW = 4;
 
     private static final int MAX_GIVEN_UP = 10_000;
 
@@ -77,6 +72,7 @@ public final class LeadershipRules {
     private final LeadershipWrites writes = new LeadershipWrites(decisions::add);
     private final Candidacies candidacies = new Candidacies(writes);
     private final Claims claims = new Claims(writes);
+    private final Renewals renewals = new Renewals(writes, leaderships.values());
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
     private final TaskFailures failures = new TaskFailures();
     private final FailingTasks failing = new FailingTasks();
@@ -86,9 +82,6 @@ public final class LeadershipRules {
      * after the lease was given up. This set keeps such a record from making this node lead again.
      */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
-
-    /** The leaderships whose shared renewal has just been refused. */
-    private final Set<HeldLeadership> refused = new LinkedHashSet<>();
 
     private Optional<GroupPlan> plan = Optional.empty();
     private LeaseTiming timing;
@@ -270,7 +263,7 @@ public final class LeadershipRules {
                     .forEach(claim -> find(claim.name(), unused -> true)
                             .ifPresent(leadership -> leadership.sharedClaimEnded(claim)));
         } else if (done.write() instanceof LeadershipDecision.Renew renew) {
-            renewed(renew, new RenewedLease.Ticket(done.nanos()), outcome);
+            renewals.answered(renew, new RenewedLease.Ticket(done.nanos()), outcome, nowNanos);
         } else if (done.write() instanceof LeadershipDecision.ChangeLease change && outcome.isDone()) {
             find(change.name(), unused -> true)
                     .ifPresent(leadership -> leadership.granted.changeConfirmed(change.number(), change.timing()));
@@ -278,24 +271,6 @@ public final class LeadershipRules {
             candidacies.written(enter.candidacies().keySet());
         } else if (done.write() instanceof LeadershipDecision.Withdraw withdraw) {
             candidacies.written(withdraw.candidacies().keySet());
-        }
-    }
-
-    /**
-     * Handles the outcome of a renewal. The refusal of a batch does not say which lease is gone; see
-     * {@link #renewRefused}.
-     */
-    private void renewed(LeadershipDecision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
-        Set<Long> leases = new HashSet<>(renew.leases());
-        boolean isAmbiguous = leases.size() > 1 && outcome instanceof Outcome.Refused;
-        for (HeldLeadership leadership : leaderships.values()) {
-            if (leadership.isKept(nowNanos) && leases.contains(leadership.token())) {
-                if (isAmbiguous) {
-                    refused.add(leadership);
-                } else {
-                    leadership.lease().answered(ticket, outcome);
-                }
-            }
         }
     }
 
@@ -314,13 +289,12 @@ public final class LeadershipRules {
         for (long number : writes.lost(nanos)) {
             written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
         }
-        renewRefused(snapshot);
+        renewals.repeatRefused(snapshot, timing, nanos);
         SortedMap<String, OrphanedLease> left = orphanedLeases.findReleasable(snapshot, nowNanos);
         ClusterSnapshot free = snapshot.without(left.keySet());
         left.forEach((name, each) -> releaseOrphaned(name, each, free));
         updatePlan(free);
 
-        List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
             candidacies.update(leadership.candidate, failures, failing, snapshot, nowNanos);
             if (leaderships.size() <= FEW) {
@@ -334,37 +308,18 @@ public final class LeadershipRules {
                             Optional.ofNullable(left.get(leadership.name)).map(OrphanedLease::held),
                             wall);
                 case CLAIMING -> {}
-                case STOPPING -> keep(leadership, snapshot, due);
-                case HOLDING -> hold(leadership, snapshot, due);
+                case STOPPING -> keep(leadership, snapshot);
+                case HOLDING -> hold(leadership, snapshot);
                 case RELEASING -> release(leadership, snapshot);
             }
         }
-        if (!due.isEmpty()) {
-            renew(withSoonDue(due));
-        }
+        renewals.flush(timing, nowNanos);
         candidacies.flush(nowNanos);
         claims.flush(nowNanos);
         leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(nowNanos)));
         List<LeadershipDecision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
-    }
-
-    /**
-     * Repeats the renewals of a refused batch. If the records show which leases are gone, the others stay together, because
-     * hundreds of single renewals would take so long that more leases expire. Otherwise each is renewed separately.
-     */
-    private void renewRefused(ClusterSnapshot snapshot) {
-        List<HeldLeadership> recorded = refused.stream()
-                .filter(each ->
-                        each.isHeldBy(snapshot.leadershipState(each.name).held()))
-                .toList();
-        if (recorded.size() < refused.size()) {
-            recorded.forEach(refused::remove);
-            renew(recorded);
-        }
-        refused.forEach(each -> renew(List.of(each)));
-        refused.clear();
     }
 
     private void updatePlan(ClusterSnapshot snapshot) {
@@ -428,8 +383,7 @@ public final class LeadershipRules {
         } else if (nowNanos - leadership.claimableNanos(nowNanos) < 0) {
             wakeAt(leadership.claimableNanos(nowNanos));
         } else if (snapshot.quorum()) {
-            long since = leadership.seenVacant(nowNanos);
-            claims.vacancyFound(leaderships.values(), snapshot);
+            long since = leadership.seenVacant(claims.countVacancies(leaderships.values(), snapshot), nowNanos);
             if (claims.areMany()
                     || (!leadership.candidate.hasWork() && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
                 return;
@@ -441,7 +395,7 @@ public final class LeadershipRules {
                             .claimDelay(
                                     snapshot.self(),
                                     timing,
-                                    claims.massElection(),
+                                    leadership.peakVacancies(),
                                     candidacies.isBeingWritten(leadership.name))
                             .toNanos();
             if (nowNanos - turn < 0) {
@@ -510,7 +464,7 @@ public final class LeadershipRules {
                 number, wanted.tenure(), leadership.name, holder, leadership.duration(wanted), left));
     }
 
-    private void hold(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
+    private void hold(HeldLeadership leadership, ClusterSnapshot snapshot) {
         boolean isDeleted = snapshot.complete()
                 && leadership.observeLoss(
                         snapshot.leadershipState(leadership.name).held());
@@ -543,7 +497,7 @@ public final class LeadershipRules {
             leadership.takePermission(nowNanos).ifPresent(decisions::add);
             followTiming(leadership, snapshot);
             if (leadership.lease().isRenewalDue(nowNanos)) {
-                due.add(leadership);
+                renewals.add(leadership);
             }
         }
     }
@@ -608,11 +562,11 @@ public final class LeadershipRules {
         stop(leadership, Optional.of(why), LocalCandidate.UNLIMITED.toNanos());
     }
 
-    private void keep(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
+    private void keep(HeldLeadership leadership, ClusterSnapshot snapshot) {
         if (!leadership.isKept(nowNanos) || !leadership.lease().isRenewalDue(nowNanos)) {
             return;
         }
-        due.add(leadership);
+        renewals.add(leadership);
         Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
         if (snapshot.quorum()
                 && leadership.isStopOverdue(nowNanos)
@@ -657,35 +611,6 @@ public final class LeadershipRules {
             }
             write(new LeadershipDecision.Release(
                     writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.token(), last));
-        }
-    }
-
-    /**
-     * Returns the leaderships whose leases to renew now. If there are many leaderships, the result also includes those
-     * whose renewal will be due soon. Renewing them together is cheaper, because each renewal costs a write and an
-     * evaluation of all leaderships.
-     */
-    private List<HeldLeadership> withSoonDue(List<HeldLeadership> due) {
-        if (leaderships.size() <= FEW) {
-            return due;
-        }
-        Set<HeldLeadership> all = new LinkedHashSet<>(due);
-
-        leaderships.values().stream()
-                .filter(each -> each.isKept(nowNanos) && each.lease().isRenewalDue(nowNanos + each.renewalNanos() / 2))
-                .forEach(all::add);
-        return List.copyOf(all);
-    }
-
-    private void renew(List<HeldLeadership> due) {
-        due.forEach(leadership -> leadership.lease().requestSent(nowNanos));
-        for (int from = 0; from < due.size(); from += MAX_LEASES_PER_RENEWAL) {
-            write(new LeadershipDecision.Renew(
-                    writes.nextNumber(),
-                    timing.tenure(),
-                    due.subList(from, Math.min(due.size(), from + MAX_LEASES_PER_RENEWAL)).stream()
-                            .map(leadership -> leadership.token())
-                            .toList()));
         }
     }
 

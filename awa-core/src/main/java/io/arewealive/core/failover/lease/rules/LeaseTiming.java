@@ -62,8 +62,9 @@ public record LeaseTiming(Duration lease, Duration configured) {
 
     /**
      * Returns the extra delay before other candidates claim a leadership that {@code GroupPlan} has assigned to one
-     * node, or that is vacant together with many others. The delay gives the assigned node a head start, because that node has usually just started and has many
-     * leaderships to claim. If another node claimed one of them first, the leadership would have to be moved again.
+     * node, or that is vacant together with many others. The delay gives the first candidate a head start, because that
+     * node has usually just started and has many leaderships to claim. If another node claimed one of them first, the
+     * leadership would have to be moved again.
      */
     public Duration headStart(int groupSize) {
         return Duration.ofNanos(

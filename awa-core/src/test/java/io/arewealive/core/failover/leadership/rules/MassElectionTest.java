@@ -124,6 +124,26 @@ class MassElectionTest {
     }
 
     @Test
+    void laterVacancyHasNoHeadStartEvenIfAnotherOneRemains() {
+        SortedMap<String, Candidate> better = new TreeMap<>();
+        List.of("unclaimed", "later").forEach(name -> better.put(name, Elections.candidate("b+")));
+        apply(new LeadershipDecision.Enter(0, TIMING.lease(), better));
+        rules.enter("unclaimed", 0, false);
+        enter(COUNT);
+        settle();
+        assertEquals(COUNT, leading().size());
+
+        rules.enter("later", 0, false);
+        rules.hasWork("later", true);
+        settle();
+        nanos += TIMING.claimDelay(1).toNanos();
+        settle();
+
+        assertTrue(leading().contains("later"));
+        assertFalse(leading().contains("unclaimed"));
+    }
+
+    @Test
     void oneLostLeaseDoesNotSplitTheRenewalOfTheOthers() {
         enter(COUNT);
         settle();
