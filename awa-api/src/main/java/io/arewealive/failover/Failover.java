@@ -2,6 +2,7 @@ package io.arewealive.failover;
 
 import io.arewealive.part.Registration;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -72,7 +73,10 @@ public interface Failover {
      *     only if it has exceeded a stop timeout
      * @throws IllegalArgumentException if the name or the cron expression is invalid
      */
-    Registration schedule(String name, Schedule schedule, ScheduledTask task);
+    default Registration schedule(String name, Schedule schedule, ScheduledTask task) {
+        Objects.requireNonNull(task, "task");
+        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
+    }
 
     /**
      * As {@link #schedule(String, Schedule, ScheduledTask)}, with options, and with a task that can read the fencing

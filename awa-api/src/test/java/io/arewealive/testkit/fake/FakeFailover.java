@@ -11,7 +11,6 @@ import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
-import io.arewealive.failover.ScheduledTask;
 import io.arewealive.failover.Takeover;
 import io.arewealive.part.Registration;
 import io.arewealive.spi.Attendance;
@@ -66,11 +65,6 @@ public final class FakeFailover implements Failover, RemoteHooks {
     @Override
     public Leadership leadership(String name, LeadershipOptions options) {
         throw new UnsupportedOperationException("management leads nothing");
-    }
-
-    @Override
-    public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
-        throw new UnsupportedOperationException("management runs nothing");
     }
 
     @Override

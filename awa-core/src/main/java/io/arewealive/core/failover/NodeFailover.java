@@ -37,7 +37,6 @@ import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
-import io.arewealive.failover.ScheduledTask;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
 import io.arewealive.spi.ApplicationLifecycle;
@@ -254,12 +253,6 @@ public final class NodeFailover
     @Override
     public void removeRemoteHook(String hook) {
         leaderships.removeRemoteHook(hook);
-    }
-
-    @Override
-    public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
-        Objects.requireNonNull(task, "task");
-        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
-import io.arewealive.failover.ScheduledTask;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
 import java.time.Duration;
@@ -58,12 +57,6 @@ final class InMemoryFailover implements Failover {
     @Override
     public boolean isLeader(String name) {
         return leaderOf(name).equals(Optional.of(InMemoryAwa.NODE));
-    }
-
-    @Override
-    public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
-        Objects.requireNonNull(task, "task");
-        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
     }
 
     @Override

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jgroups.Version;
 import org.jgroups.util.Tuple;
@@ -16,6 +18,7 @@ public final class JGroupsVersions {
     private static final short OLDEST_MINOR = 4;
     private static final short NEWEST_MINOR = 5;
     private static final String TESTED = "5.4.10 to 5.5.9";
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,2})\\.(\\d{1,2})\\.");
     private static final Method FIRST = firstGetter();
 
     private JGroupsVersions() {}
@@ -31,16 +34,16 @@ public final class JGroupsVersions {
     }
 
     /**
-     * Returns true if the version file of JGroups names a tested version. Unlike {@link #requireSupported}, this
+     * Returns true if the version file of JGroups names a supported version. Unlike {@link #requireSupported}, this
      * initializes no class of JGroups, which is slow.
      */
     public static boolean appearsSupported() {
         try (InputStream file = Version.class.getResourceAsStream("/" + Version.VERSION_FILE)) {
             var properties = new Properties();
             properties.load(file == null ? InputStream.nullInputStream() : file);
-            return properties
-                    .getProperty(Version.VERSION_PROPERTY, "")
-                    .matches(MAJOR + "\\.[" + OLDEST_MINOR + "-" + NEWEST_MINOR + "]\\..*");
+            Matcher version = VERSION.matcher(properties.getProperty(Version.VERSION_PROPERTY, ""));
+            return version.lookingAt()
+                    && isSupported(Short.parseShort(version.group(1)), Short.parseShort(version.group(2)));
         } catch (IOException e) {
             return false;
         }

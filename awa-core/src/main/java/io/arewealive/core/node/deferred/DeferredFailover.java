@@ -11,7 +11,6 @@ import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
-import io.arewealive.failover.ScheduledTask;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
@@ -64,12 +63,6 @@ final class DeferredFailover implements Failover, ApplicationLifecycle {
     public boolean isLeader(String name) {
         WorkNames.require(name);
         return start.poll().filter(node -> node.failover().isLeader(name)).isPresent();
-    }
-
-    @Override
-    public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
-        Objects.requireNonNull(task, "task");
-        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** Stands in for a node that starts after its application, so that the two do not compete for CPU time. */
+/** Starts a node after its application, so that the two do not compete for CPU time. */
 @NullMarked
 package io.arewealive.core.node.deferred;
 
