@@ -16,6 +16,7 @@ import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.Interruption;
 import io.arewealive.kv.KvValue;
@@ -80,6 +81,27 @@ class JobRulesTest {
         cluster.run(1_000);
 
         assertEquals(List.of("1h#1"), cluster.runs());
+    }
+
+    @Test
+    void runWhoseClaimWaitedForTheDatabaseCountsFromItsStart() {
+        a.register(HOURLY, JobOptions.DEFAULT.withTimeLimit(Duration.ofSeconds(20)));
+        cluster.run(2_000);
+        cluster.millis = HOUR;
+        JobDecision.ClaimRun claim = unansweredClaim();
+        cluster.millis += 46_000;
+
+        cluster.apply(JobCommands.of(claim)).orElseThrow();
+        cluster.run(1_000);
+        assertEquals(JobState.RUNNING, cluster.job().state());
+        a.succeed();
+        cluster.run(2_000);
+
+        assertEquals(List.of("1h#1"), cluster.runs());
+        assertEquals(RunState.DONE, cluster.shown().lastRuns().get(0).outcome());
+        assertEquals(
+                HOUR / 1_000 + 46,
+                a.snapshot().entry(JobCluster.JOB).run().orElseThrow().began().getEpochSecond());
     }
 
     @ParameterizedTest

@@ -27,7 +27,9 @@ public sealed interface JobDecision {
     /** Renews the lease of a run. */
     record RenewRun(long number, long lease) implements Write {}
 
-    /** Records the outcome of a run together with its event, and releases the run's lease unless {@code lease} is 0. */
+    /**
+     * Replaces the run record, usually with the outcome and its event, and releases the run's lease unless {@code lease} is 0.
+     */
     record EndRun(long number, JobEntry entry, JobEvents.End end, long lease) implements Write {}
 
     /** Releases the lease of a run whose record has been deleted or replaced. */

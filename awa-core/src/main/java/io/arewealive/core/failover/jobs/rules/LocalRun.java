@@ -16,6 +16,12 @@ import java.util.function.LongPredicate;
 /** The state of a run from its successful claim by this process until its outcome is recorded. */
 final class LocalRun {
 
+    /**
+     * A run is stored with the time of its claim. If it starts much later, as after a database outage, that time is
+     * corrected, so that the run does not count as hanging.
+     */
+    private static final Duration MAX_START_DELAY = JobHealth.TOLERANCE.dividedBy(2);
+
     final long token;
     final RenewedLease lease;
 
@@ -94,9 +100,10 @@ final class LocalRun {
      * Returns the decision to start or interrupt the run, if one is due. If the claim was confirmed late, the run
      * starts only after a renewal has been confirmed.
      */
-    Optional<JobDecision> decide(long nowNanos) {
+    Optional<JobDecision> decide(long nowNanos, Instant wall) {
         if (!hasBegun() && !isLost && lease.isHeld(nowNanos + timing.lease().toNanos() / 2)) {
             beganNanos = OptionalLong.of(nowNanos);
+            run = isStale(run, wall) ? run.begunAt(wall) : run;
             return Optional.of(
                     new JobDecision.Begin(job.name, run.due(), run.attempt().number(), token));
         }
@@ -114,6 +121,15 @@ final class LocalRun {
             interruption = Optional.of(Interruption.STOPPED);
         }
         return interruption.map(cause -> new JobDecision.Interrupt(job.name, cause));
+    }
+
+    /** Returns true if the stored run still has the time of a claim that was confirmed late. */
+    boolean hasBegunLongAfter(ScheduledRun stored) {
+        return isStale(stored, run.began());
+    }
+
+    private static boolean isStale(ScheduledRun claimed, Instant start) {
+        return claimed.began().plus(MAX_START_DELAY).isBefore(start);
     }
 
     /** Returns when the run must be interrupted because of its time limit or its stop timeout. */

@@ -348,7 +348,7 @@ public final class ScheduleRules {
         if (!snapshot.complete()) {
             job.localRun
                     .filter(local -> local.hasBegun() && !local.hasEnded())
-                    .ifPresent(local -> keep(job, local, true, nowNanos));
+                    .ifPresent(local -> keep(job, local, true, nowNanos, wall));
             return;
         }
         entry.run().ifPresent(run -> job.observed(run, wall));
@@ -361,7 +361,7 @@ public final class ScheduleRules {
         }
         job.localRun = job.localRun.or(() -> entry.run().flatMap(run -> findWon(job, run, entry.lease(), snapshot)));
         if (job.localRun.isPresent()) {
-            follow(job, job.localRun.get(), entry, nowNanos);
+            follow(job, job.localRun.get(), entry, nowNanos, wall);
         } else if (!job.isRegistered) {
             // Forget the removed job, unless its claim is still pending. If that claim succeeds, this node must hand
             // the run over to another node.
@@ -430,7 +430,7 @@ public final class ScheduleRules {
         return RunTiming.of(job.definition.options(), job.definition.times(), due, node);
     }
 
-    private void follow(ScheduledJob job, LocalRun local, JobEntry entry, long nowNanos) {
+    private void follow(ScheduledJob job, LocalRun local, JobEntry entry, long nowNanos, Instant wall) {
         boolean hasLease =
                 entry.lease().filter(each -> each.number() == local.token).isPresent();
         Optional<ScheduledRun> own = entry.run().filter(local.run()::isSameAs);
@@ -441,7 +441,12 @@ public final class ScheduleRules {
         }
         local.updateOutage(hasLease, nowNanos);
         if (local.isInOutage() || (!local.hasEnded() && !local.isVoid())) {
-            keep(job, local, hasLease, nowNanos);
+            keep(job, local, hasLease, nowNanos, wall);
+            if (hasLease
+                    && !local.hasEnded()
+                    && own.filter(local::hasBegunLongAfter).isPresent()) {
+                correctStart(job, local.run(), entry, nowNanos);
+            }
         } else if (local.isVoid() || own.filter(run -> run.ended().isEmpty()).isEmpty()) {
             job.localRun = Optional.empty();
             if (hasLease) {
@@ -457,13 +462,23 @@ public final class ScheduleRules {
         }
     }
 
+    private void correctStart(ScheduledJob job, ScheduledRun run, JobEntry entry, long nowNanos) {
+        if (!isWriting(job, entry, nowNanos)) {
+            decisions.add(new JobDecision.EndRun(
+                    beginWrite(job, entry.runRevision(), nowNanos),
+                    entry,
+                    new JobEvents.End(space.fit(run), Optional.empty()),
+                    0));
+        }
+    }
+
     /**
      * Starts or interrupts a run when that is due, and renews its lease. An existing lease is renewed even after an
      * interruption, so that other nodes wait for a task that is slow to stop.
      */
-    private void keep(ScheduledJob job, LocalRun local, boolean hasLease, long nowNanos) {
+    private void keep(ScheduledJob job, LocalRun local, boolean hasLease, long nowNanos, Instant wall) {
         if (local.hasBegun() || !job.isRegistered || queue.mayBegin()) {
-            local.decide(nowNanos).ifPresent(decisions::add);
+            local.decide(nowNanos, wall).ifPresent(decisions::add);
         }
         if (local.hasBegun()) {
             job.claim = Optional.empty();

@@ -93,6 +93,24 @@ public record ScheduledRun(
                 isWithdrawn);
     }
 
+    ScheduledRun begunAt(Instant time) {
+        return new ScheduledRun(
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                state,
+                time,
+                ended,
+                message,
+                isLeased,
+                attempt,
+                earlier,
+                failingSince,
+                isWithdrawn);
+    }
+
     ScheduledRun withFailingSince(Optional<Instant> time) {
         return new ScheduledRun(
                 schedule,
