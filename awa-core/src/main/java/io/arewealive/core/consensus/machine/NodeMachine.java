@@ -145,7 +145,7 @@ public final class NodeMachine {
         this.staleVoters = new StaleVoters(context, statusPolling, recovered);
         var confirmation = new FailureConfirmation(context);
         this.duties = new LeaderDuties(context, submissions, staleVoters, confirmation);
-        this.admission = new Admission(context, submissions);
+        this.admission = new Admission(context, submissions, this::refused);
         this.twoNodeQuorum = new TwoNodeQuorum(context, staleVoters);
         this.gracefulLeave = new GracefulLeave(context, duties, quorum, submissions);
         this.databaseUpdates = new DatabaseUpdates(context);

@@ -10,6 +10,8 @@ public enum RefusalCause {
     ANOTHER_NAME("another name: "),
     /** The peer belongs to a different cluster of the same name. */
     ANOTHER_CLUSTER("another cluster: "),
+    /** The peer wants to join with the name of a running node. */
+    DUPLICATE_NAME("duplicate node name: "),
     /** Any other cause. Its description is only displayed. */
     OTHER(""),
     /** More connections were opened at once than this node accepts. */

@@ -20,6 +20,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,40 @@ class StallsTest {
         cluster.client.read(2, "key", SOON);
 
         assertNotEquals(numbers.get(0), numbers.get(1));
+    }
+
+    @Test
+    @Tag("slow")
+    void membersReportAnInstanceThatKeepsAskingForATakenName() {
+        start(3);
+        cluster.start(
+                new Node(
+                        LocalCluster.id(5),
+                        "n2",
+                        "127.0.0.1",
+                        7805,
+                        Lifetime.EPHEMERAL,
+                        Votes.AUTO,
+                        false,
+                        true,
+                        false),
+                false);
+
+        cluster.run(SOON);
+        assertEquals(List.of(), reportingDuplicate(), "a short overlap of two processes is no problem");
+
+        cluster.run(Duration.ofMinutes(1));
+        assertEquals(List.of(1, 2, 3), reportingDuplicate());
+
+        cluster.kill(5);
+        cluster.run(Duration.ofSeconds(70));
+        assertEquals(List.of(), reportingDuplicate());
+    }
+
+    private List<Integer> reportingDuplicate() {
+        return Stream.of(1, 2, 3)
+                .filter(node -> problems(node).contains("duplicate node name: n2"))
+                .toList();
     }
 
     @Test

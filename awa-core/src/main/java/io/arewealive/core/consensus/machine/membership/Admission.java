@@ -1,13 +1,16 @@
 package io.arewealive.core.consensus.machine.membership;
 
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.consensus.machine.commands.CommandClient;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.Message.JoinResult;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -15,19 +18,28 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Admits nodes to the cluster and rejects those that no longer belong to it. Called from the node's loop only. */
 public final class Admission {
 
     private static final long JOIN_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long REPEAT_NANOS = Duration.ofMillis(500).toNanos();
+    /** A process and its replacement may have the same name for a short time. */
+    private static final long NAME_OVERLAP_NANOS = Duration.ofSeconds(30).toNanos();
+
     private static final int MAX_REPORTED = 1_000;
 
     private final MachineContext context;
     private final CommandSubmissions submissions;
+    private final Consumer<Input.Refused> refusals;
     private final Map<NodeId, Long> reportedNanos = new HashMap<>();
 
-    public Admission(MachineContext context, CommandSubmissions submissions) {
+    /** When each joining node was first seen with the name of a running node. */
+    private final Map<NodeId, Long> duplicateSinceNanos = new BoundedMap<>(MAX_REPORTED);
+
+    public Admission(MachineContext context, CommandSubmissions submissions, Consumer<Input.Refused> refusals) {
+        this.refusals = refusals;
         this.context = context;
         this.submissions = submissions;
     }
@@ -58,6 +70,7 @@ public final class Admission {
             reply(from, JoinResult.REFUSED, "the node id in the request differs from that of its sender");
             return;
         }
+        reportDuplicateName(self);
         Optional<NodeId> adopted = context.state().table().adopted(from);
         if (adopted.isPresent() && context.state().table().find(adopted.get()).isPresent()) {
             reply(from, JoinResult.ADOPT, adopted.get().toString());
@@ -73,6 +86,24 @@ public final class Admission {
                     new CommandClient.Joiner(from),
                     JOIN_TIMEOUT_NANOS);
             new WindowInheritance(context, submissions).passTo(self);
+        }
+    }
+
+    /** The refused node is in no node table, so consoles learn of it only from the nodes that it asks. */
+    private void reportDuplicateName(Node joining) {
+        Optional<Node> holder = context.state()
+                .table()
+                .view()
+                .find(joining.name())
+                .filter(node -> !node.id().equals(joining.id()) && context.isOnline(node.id()));
+        if (holder.isEmpty()) {
+            duplicateSinceNanos.remove(joining.id());
+        } else if (context.nanos() - duplicateSinceNanos.computeIfAbsent(joining.id(), id -> context.nanos())
+                >= NAME_OVERLAP_NANOS) {
+            refusals.accept(new Input.Refused(
+                    joining.address(),
+                    RefusalCause.DUPLICATE_NAME.describe(joining.name() + " is already running at "
+                            + holder.get().address())));
         }
     }
 
