@@ -162,6 +162,7 @@ final class NodeRuntime {
         this.watches = env.closeSequence().add(new KeyWatches(threads, history));
         var dispatcher = new EffectDispatcher(
                 threads,
+                env.wallClock().instant(),
                 channel,
                 writer,
                 store,

@@ -27,6 +27,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
 
     private final String node;
     private final Threads threads;
+    private final Instant started;
     private final RoutineEvents routineEvents = new RoutineEvents();
 
     private final Channel channel;
@@ -43,6 +44,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
     /** Creates a dispatcher for these components. */
     public EffectDispatcher(
             Threads threads,
+            Instant started,
             Channel channel,
             LogWriter log,
             StoreWriter store,
@@ -55,6 +57,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
             Consumer<Effect.DatabaseQuery> discovery) {
         this.node = threads.node();
         this.threads = threads;
+        this.started = started;
         this.channel = channel;
         this.log = log;
         this.store = store;
@@ -165,7 +168,11 @@ public final class EffectDispatcher implements Consumer<Effect> {
         } else if (isDuplicate || isRoutine) {
             LOG.debug("node={} event={} {}", node, event.number(), event.message());
         } else {
-            logEvent(event.severity(), describeMonitoringGap(event).orElse(event.message()));
+            // A restarted node catches up on the events that it missed. Their log lines must not look like news.
+            String when = event.stream() == EventStream.CLUSTER && event.time().isBefore(started)
+                    ? " (at " + event.time() + ", before this node started)"
+                    : "";
+            logEvent(event.severity(), describeMonitoringGap(event).orElse(event.message()) + when);
         }
     }
 
