@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,19 +77,21 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
     }
 
     /**
-     * Selects the agents to query by default. Permanent nodes come first. Within each group, the nodes that are most
-     * likely to respond come first, which is the order of the {@link NodeState} constants.
+     * Selects the agents to query by default. Instances of an application are selected only if there is no permanent
+     * node, because their addresses change. The nodes that are most likely to respond come first, which is the order of
+     * the {@link NodeState} constants.
      */
     private static List<String> defaultAgents(List<NodeStatus> nodes) {
-        boolean someSeen = nodes.stream().anyMatch(NagiosObjects::wasSeen);
-        return nodes.stream()
-                .filter(node -> wasSeen(node) || !someSeen)
-                .sorted(Comparator.comparing((NodeStatus node) -> !isPermanent(node))
-                        .thenComparing(NodeStatus::state))
+        return preferring(NagiosObjects::isPermanent, preferring(NagiosObjects::wasSeen, nodes)).stream()
+                .sorted(Comparator.comparing(NodeStatus::state))
                 .map(NagiosObjects::address)
                 .distinct()
                 .limit(DEFAULT_AGENT_COUNT)
                 .toList();
+    }
+
+    private static List<NodeStatus> preferring(Predicate<NodeStatus> wanted, List<NodeStatus> nodes) {
+        return nodes.stream().anyMatch(wanted) ? nodes.stream().filter(wanted).toList() : nodes;
     }
 
     private static boolean wasSeen(NodeStatus node) {

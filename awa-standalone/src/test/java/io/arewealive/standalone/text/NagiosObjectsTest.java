@@ -308,6 +308,20 @@ class NagiosObjectsTest {
         assertTrue(objects.nagios().contains("    check_command       awa-orders!shop.test"));
     }
 
+    @Test
+    void instancesAreQueriedOnlyIfThereIsNoPermanentNode() {
+        NodeStatus server = node("monitor", NodeState.ONLINE, "");
+        NodeStatus instance =
+                NodeStatus.COLUMNS.with(node("shop", NodeState.ONLINE, ""), Map.of("lifetime", "ephemeral"));
+
+        assertEquals(
+                server.host(),
+                NagiosObjects.of(cluster(List.of(instance, server)), List.of()).hosts());
+        assertEquals(
+                instance.host(),
+                NagiosObjects.of(cluster(List.of(instance)), List.of()).hosts());
+    }
+
     /** Returns the hosts that are queried for nodes that are online (+), suspect (~), offline (-), left (.) or unknown (?). */
     private static String queriedHosts(String nodes) {
         List<NodeStatus> rows = Stream.of(nodes.split(" "))

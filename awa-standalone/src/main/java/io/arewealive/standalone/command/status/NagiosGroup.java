@@ -48,8 +48,9 @@ public final class NagiosGroup extends Group {
                 names = "--hosts",
                 paramLabel = "HOST[:PORT]",
                 split = ",",
-                description = "SNMP agents to query, in this order; IPv6 addresses need brackets (default: three nodes"
-                        + " at port 1161, online nodes first).")
+                description =
+                        "SNMP agents to query, in this order; IPv6 addresses need brackets (default: up to three nodes"
+                                + " at port 1161, permanent ones if there are any, online ones first).")
         private List<String> hosts = List.of();
 
         ConfigCommand(Shell shell) {
