@@ -10,6 +10,14 @@
       </excludes>
     </fileSet>
     <fileSet>
+      <!-- Creates an empty directory. -->
+      <directory>src/dist</directory>
+      <outputDirectory>drivers</outputDirectory>
+      <excludes>
+        <exclude>*/**</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
       <directory>src/dist/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <excludes>

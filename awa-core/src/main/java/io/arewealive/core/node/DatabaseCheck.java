@@ -60,7 +60,7 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
             view.read(table.listIfWritable(), Duration.ZERO, 0);
             return Optional.of(view);
         } catch (SQLException e) {
-            String message = "the table awa_discovery cannot be written: " + config.masked(FailureText.of(e))
+            String message = "the table awa_discovery cannot be used: " + config.masked(FailureText.of(e))
                     + (isReadOnly
                             ? "; the DataSource is read-only, and AWA needs a DataSource with write access to the primary"
                             : "");

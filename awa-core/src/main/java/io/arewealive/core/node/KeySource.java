@@ -55,9 +55,8 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
         } catch (SQLException e) {
             throw new StartException(
                     StartException.Reason.NOT_YET,
-                    "the keys of the cluster cannot be read from the table awa_discovery: "
-                            + config.masked(FailureText.of(e))
-                            + "; fix the cause, and start the node again",
+                    "the keys of the cluster cannot be read from the table awa_discovery; fix the cause, and start the node again: "
+                            + config.masked(FailureText.of(e)),
                     e);
         } catch (IOException e) {
             throw new StartException(
