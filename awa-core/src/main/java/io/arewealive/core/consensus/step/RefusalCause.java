@@ -10,8 +10,7 @@ public enum RefusalCause {
     ANOTHER_NAME("another name: "),
     /** The peer belongs to a different cluster of the same name. */
     ANOTHER_CLUSTER("another cluster: "),
-    /** The peer wants to join with the name of a running node. */
-    DUPLICATE_NAME("duplicate node name: "),
+
     /** Any other cause. Its description is only displayed. */
     OTHER(""),
     /** More connections were opened at once than this node accepts. */
@@ -19,7 +18,9 @@ public enum RefusalCause {
     /** The peer runs as another user of this host, and this node has no keys. */
     ANOTHER_USER("another user: "),
     /** The peer runs a version of AWA that is too old to form a cluster with this node. */
-    OLD_VERSION("unsupported version of AWA: ");
+    OLD_VERSION("unsupported version of AWA: "),
+    /** The peer wants to join with the name of a running node. */
+    DUPLICATE_NAME("duplicate node name: ");
 
     private final String prefix;
 
