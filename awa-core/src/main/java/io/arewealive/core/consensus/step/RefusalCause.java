@@ -10,7 +10,6 @@ public enum RefusalCause {
     ANOTHER_NAME("another name: "),
     /** The peer belongs to a different cluster of the same name. */
     ANOTHER_CLUSTER("another cluster: "),
-
     /** Any other cause. Its description is only displayed. */
     OTHER(""),
     /** More connections were opened at once than this node accepts. */
