@@ -168,7 +168,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
         } else if (isDuplicate || isRoutine) {
             LOG.debug("node={} event={} {}", node, event.number(), event.message());
         } else {
-            // A restarted node catches up on the events that it missed. Their log lines must not look like news.
+            // A restarted node also logs the events that it missed, so show when they occurred.
             String when = event.stream() == EventStream.CLUSTER && event.time().isBefore(started)
                     ? " (at " + event.time() + ", before this node started)"
                     : "";
