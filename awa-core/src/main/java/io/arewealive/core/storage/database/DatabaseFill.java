@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.database;
 
+import io.arewealive.core.base.values.Batches;
 import io.arewealive.core.consensus.step.StoreImage;
 import io.arewealive.event.Event;
 import io.arewealive.node.Node;
@@ -69,8 +70,7 @@ final class DatabaseFill {
     }
 
     private <T> void pages(List<T> rows, BiConsumer<WriteTransaction, List<T>> write) {
-        for (int from = 0; from < rows.size(); from += Database.PAGE) {
-            List<T> page = rows.subList(from, Math.min(rows.size(), from + Database.PAGE));
+        for (List<T> page : Batches.of(rows, Database.PAGE)) {
             database.transaction(manager -> {
                 var writing = new WriteTransaction(manager, totals);
                 write.accept(writing, page);

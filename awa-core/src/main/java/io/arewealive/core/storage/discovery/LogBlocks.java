@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.discovery;
 
+import io.arewealive.core.base.values.Batches;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.LogCodec;
 import io.arewealive.core.consensus.raft.LogBlock;
@@ -39,8 +40,8 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
                 rows.add(new DiscoveryRow(keyOf(key, from / ROW_CHARACTERS), key.revision(), part));
             }
         });
-        for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT) {
-            insert(rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT)));
+        for (List<DiscoveryRow> batch : Batches.of(rows, ROWS_PER_INSERT)) {
+            insert(batch);
         }
     }
 

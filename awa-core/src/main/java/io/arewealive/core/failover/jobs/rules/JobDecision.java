@@ -30,7 +30,13 @@ public sealed interface JobDecision {
     /**
      * Replaces the run record, usually with the outcome and its event, and releases the run's lease unless {@code lease} is 0.
      */
-    record EndRun(long number, JobEntry entry, JobEvents.End end, long lease) implements Write {}
+    record EndRun(long number, JobEntry entry, JobEvents.End end, long lease) implements Write {
+
+        /** Returns a write that only replaces the record, without an event and without releasing a lease. */
+        static EndRun correcting(long number, JobEntry entry, ScheduledRun run) {
+            return new EndRun(number, entry, new JobEvents.End(run, Optional.empty()), 0);
+        }
+    }
 
     /** Releases the lease of a run whose record has been deleted or replaced. */
     record ReleaseRun(long number, long lease) implements Write {}

@@ -340,7 +340,7 @@ public final class ScheduleRules {
                 && otherWrites.admits(entry.name(), snapshot.self())) {
             trimming.add(entry.name());
             long number = otherWrites.add(entry.name(), nowNanos, outcome -> trimming.remove(entry.name()));
-            decisions.add(new JobDecision.EndRun(number, entry, new JobEvents.End(smaller, Optional.empty()), 0));
+            decisions.add(JobDecision.EndRun.correcting(number, entry, smaller));
         }
     }
 
@@ -464,11 +464,8 @@ public final class ScheduleRules {
 
     private void correctStart(ScheduledJob job, ScheduledRun run, JobEntry entry, long nowNanos) {
         if (!isWriting(job, entry, nowNanos)) {
-            decisions.add(new JobDecision.EndRun(
-                    beginWrite(job, entry.runRevision(), nowNanos),
-                    entry,
-                    new JobEvents.End(space.fit(run), Optional.empty()),
-                    0));
+            decisions.add(JobDecision.EndRun.correcting(
+                    beginWrite(job, entry.runRevision(), nowNanos), entry, space.fit(run)));
         }
     }
 

@@ -57,79 +57,39 @@ public record ScheduledRun(
 
     /** Returns a copy with an unknown outcome, for a run whose process was lost before it reported an outcome. */
     ScheduledRun lost() {
-        return new ScheduledRun(
-                schedule,
-                due,
-                node,
-                name,
-                start,
-                RunState.UNKNOWN,
-                began,
-                ended,
-                message,
-                isLeased,
-                attempt,
-                earlier,
-                failingSince,
-                isWithdrawn);
+        return with(RunState.UNKNOWN, began, ended, message, attempt, earlier, failingSince, isWithdrawn);
     }
 
     ScheduledRun endedAs(Optional<String> failure, Attempt result, Instant when) {
         RunState how = failure.isEmpty() ? RunState.DONE : RunState.FAILED;
-        return new ScheduledRun(
-                schedule,
-                due,
-                node,
-                name,
-                start,
-                how,
-                began,
-                Optional.of(when),
-                failure,
-                isLeased,
-                result,
-                earlier,
-                failingSince,
-                isWithdrawn);
+        return with(how, began, Optional.of(when), failure, result, earlier, failingSince, isWithdrawn);
     }
 
     ScheduledRun begunAt(Instant time) {
-        return new ScheduledRun(
-                schedule,
-                due,
-                node,
-                name,
-                start,
-                state,
-                time,
-                ended,
-                message,
-                isLeased,
-                attempt,
-                earlier,
-                failingSince,
-                isWithdrawn);
+        return with(state, time, ended, message, attempt, earlier, failingSince, isWithdrawn);
     }
 
     ScheduledRun withFailingSince(Optional<Instant> time) {
-        return new ScheduledRun(
-                schedule,
-                due,
-                node,
-                name,
-                start,
-                state,
-                began,
-                ended,
-                message,
-                isLeased,
-                attempt,
-                earlier,
-                time,
-                isWithdrawn);
+        return with(state, began, ended, message, attempt, earlier, time, isWithdrawn);
     }
 
     ScheduledRun withdrawn() {
+        return with(state, began, ended, message, attempt, earlier, failingSince, true);
+    }
+
+    ScheduledRun withoutHistory(Optional<String> text) {
+        return with(state, began, ended, text, attempt, earlier.limitedTo(0), failingSince, isWithdrawn);
+    }
+
+    private ScheduledRun with(
+            RunState state,
+            Instant began,
+            Optional<Instant> ended,
+            Optional<String> message,
+            Attempt attempt,
+            RunHistory earlier,
+            Optional<Instant> failingSince,
+            boolean isWithdrawn) {
         return new ScheduledRun(
                 schedule,
                 due,
@@ -143,24 +103,6 @@ public record ScheduledRun(
                 isLeased,
                 attempt,
                 earlier,
-                failingSince,
-                true);
-    }
-
-    ScheduledRun withoutHistory(Optional<String> text) {
-        return new ScheduledRun(
-                schedule,
-                due,
-                node,
-                name,
-                start,
-                state,
-                began,
-                ended,
-                text,
-                isLeased,
-                attempt,
-                earlier.limitedTo(0),
                 failingSince,
                 isWithdrawn);
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership.rules;
 
+import io.arewealive.core.base.values.Batches;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.HeldLeadership.Stage;
 import java.util.ArrayList;
@@ -74,8 +75,7 @@ final class Claims {
                     .orElse(0);
             int size =
                     Math.max(1, Math.min(Command.WriteEach.MAX_WRITES, MAX_REASONS_PER_WRITE / Math.max(1, reasons)));
-            for (int from = 0; from < due.size(); from += size) {
-                List<LeadershipDecision.Claim> shared = due.subList(from, Math.min(due.size(), from + size));
+            for (List<LeadershipDecision.Claim> shared : Batches.of(due, size)) {
                 writes.add(
                         new LeadershipDecision.ClaimEach(
                                 writes.nextNumber(), shared.get(0).timeout(), shared),

@@ -56,9 +56,6 @@ public final class LeadershipRules {
     /** How long this node must be avoided because of its health before it hands its leaderships over. */
     static final Duration HEALTH_GRACE = Duration.ofSeconds(30);
 
-    /** Above this number of leaderships, renewals and candidate records are batched into shared writes. */
-    static final int FEW = 4;
-
     private static final int MAX_GIVEN_UP = 10_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -297,7 +294,7 @@ public final class LeadershipRules {
 
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
             candidacies.update(leadership.candidate, failures, failing, snapshot, nowNanos);
-            if (leaderships.size() <= FEW) {
+            if (leaderships.size() <= LeadershipWrites.FEW) {
                 candidacies.flush(nowNanos);
             }
             switch (leadership.stage()) {

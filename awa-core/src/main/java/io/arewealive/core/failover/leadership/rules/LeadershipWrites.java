@@ -13,6 +13,9 @@ final class LeadershipWrites {
 
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** Above this number of leaderships, renewals and candidate records are batched into shared writes. */
+    static final int FEW = 4;
+
     /**
      * How long after its timeout a write without an outcome counts as lost. The store always answers within the
      * timeout, so the write or its outcome must have been dropped, for example by an {@code OutOfMemoryError}.

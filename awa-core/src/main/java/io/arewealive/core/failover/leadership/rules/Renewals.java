@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership.rules;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.values.Batches;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.failover.lease.rules.RenewedLease;
 import java.util.Collection;
@@ -36,7 +37,7 @@ final class Renewals {
      * soon. Renewing them together is cheaper, because each renewal costs a write and an evaluation of all leaderships.
      */
     void flush(LeaseTiming timing, long nowNanos) {
-        if (!due.isEmpty() && leaderships.size() > LeadershipRules.FEW) {
+        if (!due.isEmpty() && leaderships.size() > LeadershipWrites.FEW) {
             leaderships.stream()
                     .filter(each ->
                             each.isKept(nowNanos) && each.lease().isRenewalDue(nowNanos + each.renewalNanos() / 2))
@@ -83,10 +84,8 @@ final class Renewals {
 
     private void send(List<HeldLeadership> renewed, LeaseTiming timing, long nowNanos) {
         renewed.forEach(leadership -> leadership.lease().requestSent(nowNanos));
-        for (int from = 0; from < renewed.size(); from += MAX_LEASES_PER_WRITE) {
-            List<Long> leases = renewed.subList(from, Math.min(renewed.size(), from + MAX_LEASES_PER_WRITE)).stream()
-                    .map(HeldLeadership::token)
-                    .toList();
+        for (List<HeldLeadership> batch : Batches.of(renewed, MAX_LEASES_PER_WRITE)) {
+            List<Long> leases = batch.stream().map(HeldLeadership::token).toList();
             writes.add(new LeadershipDecision.Renew(writes.nextNumber(), timing.tenure(), leases), nowNanos);
         }
     }
