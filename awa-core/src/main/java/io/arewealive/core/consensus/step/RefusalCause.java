@@ -18,8 +18,8 @@ public enum RefusalCause {
     ANOTHER_USER("another user: "),
     /** The peer runs a version of AWA that is too old to form a cluster with this node. */
     OLD_VERSION("unsupported version of AWA: "),
-    /** The peer wants to join with the name of a running node. */
-    DUPLICATE_NAME("duplicate node name: ");
+    /** The cluster does not admit the peer, for example because its name is taken. */
+    JOIN("cannot join: ");
 
     private final String prefix;
 

@@ -123,10 +123,36 @@ class StallsTest {
     @Tag("slow")
     void membersReportAnInstanceThatKeepsAskingForATakenName() {
         start(3);
+        startAnotherNodeNamed("n2");
+
+        cluster.run(SOON);
+        assertEquals(List.of(), reportingRefusalOf("n2", 1, 2, 3), "a short overlap of two processes is no problem");
+
+        cluster.run(Duration.ofMinutes(1));
+        assertEquals(List.of(1, 2, 3), reportingRefusalOf("n2", 1, 2, 3));
+
+        cluster.kill(5);
+        cluster.run(Duration.ofSeconds(70));
+        assertEquals(List.of(), reportingRefusalOf("n2", 1, 2, 3));
+    }
+
+    @Test
+    @Tag("slow")
+    void membersReportAnInstanceThatAsksForTheNameOfAnOfflineServer() {
+        start(3);
+        cluster.kill(3);
+        startAnotherNodeNamed("n3");
+
+        cluster.run(Duration.ofMinutes(1));
+
+        assertEquals(List.of(1, 2), reportingRefusalOf("n3", 1, 2));
+    }
+
+    private void startAnotherNodeNamed(String name) {
         cluster.start(
                 new Node(
                         LocalCluster.id(5),
-                        "n2",
+                        name,
                         "127.0.0.1",
                         7805,
                         Lifetime.EPHEMERAL,
@@ -135,21 +161,11 @@ class StallsTest {
                         true,
                         false),
                 false);
-
-        cluster.run(SOON);
-        assertEquals(List.of(), reportingDuplicate(), "a short overlap of two processes is no problem");
-
-        cluster.run(Duration.ofMinutes(1));
-        assertEquals(List.of(1, 2, 3), reportingDuplicate());
-
-        cluster.kill(5);
-        cluster.run(Duration.ofSeconds(70));
-        assertEquals(List.of(), reportingDuplicate());
     }
 
-    private List<Integer> reportingDuplicate() {
-        return Stream.of(1, 2, 3)
-                .filter(node -> problems(node).contains("duplicate node name: n2"))
+    private List<Integer> reportingRefusalOf(String name, Integer... nodes) {
+        return Stream.of(nodes)
+                .filter(node -> problems(node).contains("cannot join: name " + name + " belongs to"))
                 .toList();
     }
 

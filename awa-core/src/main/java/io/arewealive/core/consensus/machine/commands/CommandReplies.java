@@ -37,6 +37,9 @@ final class CommandReplies {
             context.send(remote.from(), new Message.SubmitReply(outcome.commandId(), taken));
         } else if (client instanceof CommandClient.Joiner joiner) {
             context.send(joiner.from(), welcome(joiner.from(), outcome));
+            if (outcome instanceof Outcome.Refused) {
+                joiner.refused().accept(outcome.message());
+            }
         }
     }
 

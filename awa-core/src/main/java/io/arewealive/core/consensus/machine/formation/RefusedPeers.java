@@ -91,8 +91,8 @@ public final class RefusedPeers {
                 return "two clusters have this name: rename one of them (awa.cluster), or stop the servers of"
                         + " the one that should not exist, and " + wording.name(StartRemedies.joinWithoutData());
             }
-            if (RefusalCause.of(why) == RefusalCause.DUPLICATE_NAME) {
-                return "give that instance its own name (awa.node.name); until then it runs no jobs or leader tasks";
+            if (RefusalCause.of(why) == RefusalCause.JOIN) {
+                return "correct that instance, which usually needs its own awa.node.name; until it has joined, it runs no jobs or leader tasks";
             }
             if (RefusalCause.of(why) == RefusalCause.BUSY) {
                 return "find out which program opens these connections, and block it if it is no node of this cluster";

@@ -28,6 +28,9 @@ public final class Admission {
     /** A process and its replacement may have the same name for a short time. */
     private static final long NAME_OVERLAP_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** A refused node asks the members in turn, so it takes minutes to return to this one in a large cluster. */
+    private static final long FORGET_NANOS = Duration.ofMinutes(10).toNanos();
+
     private static final int MAX_REPORTED = 1_000;
 
     private final MachineContext context;
@@ -35,8 +38,10 @@ public final class Admission {
     private final Consumer<Input.Refused> refusals;
     private final Map<NodeId, Long> reportedNanos = new HashMap<>();
 
-    /** When each joining node was first seen with the name of a running node. */
-    private final Map<NodeId, Long> duplicateSinceNanos = new BoundedMap<>(MAX_REPORTED);
+    private final Map<NodeId, Refusals> refusalsByNode = new BoundedMap<>(MAX_REPORTED);
+
+    /** When a series of refusals of one joining node began, and when it was last continued. */
+    private record Refusals(long firstNanos, long lastNanos) {}
 
     public Admission(MachineContext context, CommandSubmissions submissions, Consumer<Input.Refused> refusals) {
         this.refusals = refusals;
@@ -70,7 +75,7 @@ public final class Admission {
             reply(from, JoinResult.REFUSED, "the node id in the request differs from that of its sender");
             return;
         }
-        reportDuplicateName(self);
+
         Optional<NodeId> adopted = context.state().table().adopted(from);
         if (adopted.isPresent() && context.state().table().find(adopted.get()).isPresent()) {
             reply(from, JoinResult.ADOPT, adopted.get().toString());
@@ -83,27 +88,20 @@ public final class Admission {
                             context.wallMillis(),
                             "node:" + self.name(),
                             new Command.Edit(new TableEdit.Announce(self, join.replace()))),
-                    new CommandClient.Joiner(from),
+                    new CommandClient.Joiner(from, reason -> reportRefusal(self, reason)),
                     JOIN_TIMEOUT_NANOS);
             new WindowInheritance(context, submissions).passTo(self);
         }
     }
 
     /** The refused node is in no node table, so consoles learn of it only from the nodes that it asks. */
-    private void reportDuplicateName(Node joining) {
-        Optional<Node> holder = context.state()
-                .table()
-                .view()
-                .find(joining.name())
-                .filter(node -> !node.id().equals(joining.id()) && context.isOnline(node.id()));
-        if (holder.isEmpty()) {
-            duplicateSinceNanos.remove(joining.id());
-        } else if (context.nanos() - duplicateSinceNanos.computeIfAbsent(joining.id(), id -> context.nanos())
-                >= NAME_OVERLAP_NANOS) {
-            refusals.accept(new Input.Refused(
-                    joining.address(),
-                    RefusalCause.DUPLICATE_NAME.describe(joining.name() + " is already running at "
-                            + holder.get().address())));
+    private void reportRefusal(Node joining, String reason) {
+        long now = context.nanos();
+        Refusals earlier = refusalsByNode.get(joining.id());
+        long firstNanos = earlier == null || now - earlier.lastNanos() > FORGET_NANOS ? now : earlier.firstNanos();
+        refusalsByNode.put(joining.id(), new Refusals(firstNanos, now));
+        if (now - firstNanos >= NAME_OVERLAP_NANOS) {
+            refusals.accept(new Input.Refused(joining.address(), RefusalCause.JOIN.describe(reason)));
         }
     }
 
