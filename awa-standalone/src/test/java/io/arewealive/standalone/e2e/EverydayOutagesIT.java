@@ -33,6 +33,10 @@ class EverydayOutagesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+    private static final String NO_QUORUM = "\"no-quorum\"";
+    private static final String RAISED_TRAP = "14:3";
+    private static final String CLEARED_TRAP = "15:1";
+
     private final List<LaunchedServer> servers = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
     private Namespaces network;
@@ -40,6 +44,7 @@ class EverydayOutagesIT {
     private WebhookServer heartbeat;
     private TrapDaemon traps;
     private GreenMail smtp;
+    private int ignoredQuorumTraps;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path home;
@@ -126,12 +131,7 @@ class EverydayOutagesIT {
         server(1).signal("CONT");
         expect("cleared node-offline db-1");
 
-        network.unplug(1);
-        expect("raised node-offline db-1");
-        expectSilence(15);
-        network.plug(1);
-        expect("cleared node-offline db-1");
-        expectSilence(40);
+        unplugAServer();
 
         rebootWithASlowService();
 
@@ -148,6 +148,20 @@ class EverydayOutagesIT {
         List.of(1, 2, 3).forEach(this::start);
         expect("raised cluster-outage cluster");
         expect("cleared cluster-outage cluster");
+    }
+
+    /** UDP has no connection to test, so the server's own alert can reach the trap receiver just before the server has rejoined. */
+    private void unplugAServer() throws IOException {
+        ignoredQuorumTraps = Integer.MAX_VALUE;
+        network.unplug(1);
+        expect("raised node-offline db-1");
+        expectSilence(15);
+        network.plug(1);
+        expect("cleared node-offline db-1");
+        expectSilence(40);
+        List<String> late = traps.notifications(NO_QUORUM);
+        assertTrue(late.isEmpty() || late.equals(List.of(RAISED_TRAP, CLEARED_TRAP)), late::toString);
+        ignoredQuorumTraps = late.size();
     }
 
     private void rebootWithASlowService() throws Exception {
@@ -190,16 +204,25 @@ class EverydayOutagesIT {
         assertEquals(expected, chat.alerts());
         assertEquals(
                 expected.stream()
-                        .map(each -> each.startsWith("raised") ? "14:3" : "15:1")
+                        .map(each -> each.startsWith("raised") ? RAISED_TRAP : CLEARED_TRAP)
+                        .sorted()
                         .toList(),
-                traps.notifications(""));
+                countedTraps());
         assertEquals(expected.size(), smtp.getReceivedMessages().length);
+    }
+
+    private List<String> countedTraps() throws IOException {
+        return Stream.concat(
+                        traps.notifications(line -> !line.contains(NO_QUORUM)).stream(),
+                        traps.notifications(NO_QUORUM).stream().skip(ignoredQuorumTraps))
+                .sorted()
+                .toList();
     }
 
     private List<Integer> counts() throws IOException {
         return List.of(
                 chat.alerts().size(),
                 smtp.getReceivedMessages().length,
-                traps.notifications("").size());
+                countedTraps().size());
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The snmptrapd of Net-SNMP, which confirms SNMPv2c informs. */
@@ -49,8 +50,12 @@ final class TrapDaemon implements AutoCloseable {
 
     /** Returns the number and the severity of each notification that contains a text, such as {@code 1:3} for a node that is lost. */
     List<String> notifications(String with) throws IOException {
+        return notifications(line -> line.contains(with));
+    }
+
+    List<String> notifications(Predicate<String> isWanted) throws IOException {
         return text().lines()
-                .filter(line -> line.contains(with))
+                .filter(isWanted)
                 .flatMap(line -> NOTIFICATION.matcher(line).results())
                 .map(match -> match.group(1) + ":" + match.group(2))
                 .toList();
