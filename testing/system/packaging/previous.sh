@@ -22,7 +22,7 @@ create_previous_image() {
   download_dependencies "$base" --no-install-recommends "$@"
   cp -a "$base" "$work/image"
   rm "$work"/image/root/awa_*
-  cp "$PREVIOUS_DEB" "$work/image/root/"
+  cp "$PREVIOUS_DEB" "$work/image/root/awa_previous_all.deb"
   dpkg-deb -R "$deb" "$work/next"
   sed -i 's/^Version: .*/Version: 999/' "$work/next/DEBIAN/control"
   dpkg-deb -Znone -b "$work/next" "$work/image/root/next.deb" >/dev/null
