@@ -49,14 +49,14 @@ class Application:
         return {"Zabbix by SNMP": zabbix.reports(self.name, "SNMP"), "Zabbix by JMX": zabbix.reports(self.name, "JMX"),
                 "Nagios": nagios.reports(self.name), "Prometheus": prometheus.reports(self.name, f"127.0.{self.number}")}
 
-    def expect(self, *texts: str, hold: int = 0, only: str = "", seconds: int = 300) -> None:
-        """Waits until every console, or only the named one, has reported exactly this, and checks that it stays so for some seconds."""
+    def expect(self, *patterns: str, hold: int = 0, only: str = "", seconds: int = 300) -> None:
+        """Waits until every console, or only the named one, has one report for each pattern, and checks that it stays so for some seconds."""
         def matches() -> bool:
             time.sleep(3)
             reports = [self.reports()[only]] if only else self.reports().values()
-            return all(len(each) == len(texts) and all(map(str.__contains__, each, texts)) for each in reports)
+            return all(len(each) == len(patterns) and all(map(re.search, patterns, each)) for each in reports)
 
-        wait(f"{self.name} in {only or 'all consoles'}: {texts}", matches, seconds, state=self.reports)
+        wait(f"{self.name} in {only or 'all consoles'}: {patterns}", matches, seconds, state=self.reports)
         end = time.monotonic() + hold
         while time.monotonic() < end:
             assert matches(), (self.name, self.reports())
@@ -163,10 +163,13 @@ def job(application: Application) -> None:
 
 
 def outage(application: Application) -> None:
+    """Every decision needs the database, so the one alarm is for the quorum."""
+    no_quorum = "no quorum|^AwaNoQuorum"
     application.database.stop()
-    application.expect("database-unavailable", hold=60)
+    application.expect(no_quorum, hold=60)
+    application.expect("missing: the database", only="Nagios")
     application.database.start()
-    application.expect("database-unavailable", RECOVERY, hold=60)
+    application.expect(no_quorum, RECOVERY, hold=60)
 
 
 def pool(application: Application) -> None:
