@@ -16,6 +16,7 @@ from nagios import Nagios
 
 TEMPLATES = {"SNMP": "share/zabbix/awa-snmp-6.0.yaml", "JMX": "share/jmx/zabbix-template.yaml"}
 PREVIOUS_RELEASE = "13aaea89"
+NO_QUORUM = "no quorum|^AwaNoQuorum"
 
 
 def faster(config: str, speedup: int, before: str = "delay: |,") -> str:

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 import screenshots
-from consoles import TEMPLATES, DocumentedNagios, Prometheus, Zabbix
+from consoles import NO_QUORUM, TEMPLATES, DocumentedNagios, Prometheus, Zabbix
 from lab import RECOVERY, Lab, Postgres, wait
 
 # Longer than the slowest console needs for an alarm.
@@ -164,12 +164,11 @@ def job(application: Application) -> None:
 
 def outage(application: Application) -> None:
     """Every decision needs the database, so the one alarm is for the quorum."""
-    no_quorum = "no quorum|^AwaNoQuorum"
     application.database.stop()
-    application.expect(no_quorum, hold=60)
+    application.expect(NO_QUORUM, hold=60)
     application.expect("missing: the database", only="Nagios")
     application.database.start()
-    application.expect(no_quorum, RECOVERY, hold=60)
+    application.expect(NO_QUORUM, RECOVERY, hold=60)
 
 
 def pool(application: Application) -> None:

@@ -8,7 +8,7 @@ from typing import Callable
 
 import screenshots
 from boot import NETWORK, Shop
-from consoles import TEMPLATES, Prometheus, Zabbix, faster
+from consoles import NO_QUORUM, TEMPLATES, Prometheus, Zabbix, faster
 from gui import PLUGIN, Gui, start_display
 from lab import RECOVERY, Lab, Postgres, wait
 from nagios import Icinga, Nagios
@@ -107,7 +107,7 @@ def lose_queue() -> None:
 def lose_database() -> None:
     database.stop()
     wait("the check db fails without an alert", lambda: shop.problems().get("health check db") == "info", 90, shop.problems)
-    Step("the database stops").notifies_once("no quorum|^AwaNoQuorum", hold=30)
+    Step("the database stops").notifies_once(NO_QUORUM, hold=30)
     capture_page("database")
     database.start()
     Step("the database returns").recovers()
