@@ -34,12 +34,14 @@ final class LeaseNode {
     static final Duration LEASE = Duration.ofSeconds(2);
 
     final MachineContext context;
+    final CommandSubmissions submissions;
     final LeaseExpiry expiry;
     final LeaseKeepAlives keepAlives;
     Membership voters = Membership.of(Set.of(id(1)));
     Membership deciders = voters;
     boolean needsDatabase;
     Optional<RaftView.Silence> silence = Optional.empty();
+    long storedByVoters;
     long unapplied;
     long lastReplicationMillis;
     long clockOffsetMillis;
@@ -54,7 +56,7 @@ final class LeaseNode {
                 new FailureDetector(LocalCluster.LIVENESS),
                 new Now(START * MILLI, START));
         context.enterCluster(LocalCluster.CLUSTER);
-        var submissions = new CommandSubmissions(context, new Quorum(context), new Random(1));
+        submissions = new CommandSubmissions(context, new Quorum(context), new Random(1));
         expiry = new LeaseExpiry(context, submissions);
         keepAlives = new LeaseKeepAlives(context, submissions, expiry);
     }
@@ -123,6 +125,6 @@ final class LeaseNode {
                 role != RaftRole.CANDIDATE,
                 Map.of(),
                 Map.of(),
-                new RaftView.Database(false, false, needsDatabase, 0, false, List.of(), silence));
+                new RaftView.Database(false, false, needsDatabase, storedByVoters, false, List.of(), silence));
     }
 }
