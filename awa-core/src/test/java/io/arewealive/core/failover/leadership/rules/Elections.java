@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Builds the input of the rules from short texts. The nodes are a, b and c; a is this one. */
 final class Elections {
@@ -25,7 +26,8 @@ final class Elections {
     /**
      * Each text describes one leadership, named 0, 1 and so on. Its words are the candidates with their traits: {@code *} holds it, {@code <} held it
      * last, {@code +} has a higher priority, {@code !} has a failed task, {@code ?} has no task, {@code g} states the group. The traits of nodes are
-     * {@code m} for maintenance, {@code x} for offline and {@code r} for the Raft leader.
+     * {@code m} for maintenance, {@code x} for offline, {@code r} for the Raft leader, and {@code F}, {@code I} or {@code A} for a fit,
+     * impaired or avoided node.
      */
     static ClusterSnapshot of(String... leaderships) {
         SortedMap<String, LeadershipState> states = new TreeMap<>();
@@ -40,7 +42,7 @@ final class Elections {
                             word.contains("r"),
                             word.contains("m"),
                             false,
-                            Fitness.UNKNOWN)));
+                            fitness(word))));
             long token = states.size() + 1L;
             states.put(
                     Integer.toString(states.size()),
@@ -74,6 +76,13 @@ final class Elections {
                 Optional.empty(),
                 List.of(),
                 Optional.empty());
+    }
+
+    private static Fitness fitness(String word) {
+        return Stream.of(Fitness.values())
+                .filter(each -> word.contains(each.name().substring(0, 1)))
+                .findAny()
+                .orElse(Fitness.UNKNOWN);
     }
 
     private static Optional<LeaderRecord> find(List<String> words, String trait) {

@@ -24,6 +24,7 @@ class PlacementTest {
             delimiter = '|',
             value = {
                 "m+ | !  | is in maintenance",
+                "A+ | I! | an essential health check is not up on",
                 "<+ | ! | held it last",
                 "!+ | r | the task has failed on",
                 "'' | +r | has priority 0",
@@ -46,6 +47,17 @@ class PlacementTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"aA< b+ cF, c", "aA< bI+ cF, c", "aF< b+ cF, b", "aF< bI+ cF, b"})
+    void onlyTheSuccessorOfAnAvoidedLeaderMustBeKnownToBeFit(String candidates, char successor) {
+        assertEquals(
+                Elections.id(successor),
+                new LeaderPlacement("0", Elections.of(candidates))
+                        .first()
+                        .orElseThrow()
+                        .node());
+    }
+
     @Test
     void reasonsOmitACandidateThatIsNotInTheNodeTable() {
         ClusterSnapshot all = Elections.of("a bx c");
@@ -63,7 +75,7 @@ class PlacementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a* b+, true", "a* b, false", "a* b+m, false", "a* b+!, false", "a* b+x, false"})
+    @CsvSource({"a* b+, true", "a* b, false", "a* b+m, false", "a* b+!, false", "a* b+x, false", "a* b+I, false"})
     void onlyAHealthyCandidateWithAHigherPriorityPreempts(String candidates, boolean preempts) {
         assertEquals(
                 preempts,
@@ -93,6 +105,10 @@ class PlacementTest {
         "agx* bg, b",
         "agm bg, b",
         "ag? bg, b",
+        "agI bg, b",
+        "agI bgI, a",
+        "agI bgx, a",
+        "agI bgm, a",
         "a bg, b",
         "ag bg+, b",
         "ag+ bg; ag+ bg, aa",

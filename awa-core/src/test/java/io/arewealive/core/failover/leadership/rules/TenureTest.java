@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,26 @@ class TenureTest extends TenureFixture {
         assertEquals(
                 new LeadershipDecision.Stop(TASK, 1, "its lease was not renewed in time", false),
                 first(LeadershipDecision.Stop.class));
+    }
+
+    @Test
+    void reportsTheLeaseAsKeptWhileTheTaskStopsButNotBeyondTheTenure() {
+        assertEquals(Optional.empty(), rules.keptLease(TASK));
+        until(1);
+        rules.resign(TASK, Duration.ZERO, nanos);
+        until(10);
+
+        KeptLease kept = rules.keptLease(TASK).orElseThrow();
+        assertEquals(Duration.ofSeconds(35), kept.remaining(1, nanos));
+        assertEquals(Duration.ZERO, kept.remaining(2, nanos));
+        assertEquals(OptionalLong.empty(), rules.expiredSince(TASK));
+
+        lost.add(LeadershipDecision.Renew.class);
+        until(46);
+
+        assertEquals(Optional.empty(), rules.keptLease(TASK));
+        assertEquals(Duration.ZERO, kept.remaining(1, nanos));
+        assertEquals(OptionalLong.of(START + 9 * SECOND), rules.expiredSince(TASK));
     }
 
     @Test
