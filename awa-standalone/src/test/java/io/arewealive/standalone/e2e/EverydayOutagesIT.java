@@ -143,7 +143,8 @@ class EverydayOutagesIT {
         expect("cleared no-quorum cluster");
         expectSilence(10);
 
-        servers.forEach(LaunchedServer::kill9);
+        // The survivors may record the first loss. For db-1, that would be the fifth change, which counts as flapping.
+        List.of(3, 2, 1).forEach(number -> server(number).kill9());
         expectSilence(10);
         List.of(1, 2, 3).forEach(this::start);
         expect("raised cluster-outage cluster");
