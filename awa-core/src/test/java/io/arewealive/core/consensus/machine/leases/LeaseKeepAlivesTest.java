@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
-import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LeaseMessage;
 import io.arewealive.kv.KvKeys;
@@ -45,8 +43,8 @@ class LeaseKeepAlivesTest {
             node.at(millis);
             long token = keepAlive();
             assertEquals(millis + 2_020, node.endMillis(lease));
-            assertFalse(node.keepAlives.readEnded(token + 1, true) || isConfirmed());
-            assertTrue(node.keepAlives.readEnded(token, true) && isConfirmed());
+            assertFalse(node.keepAlives.readEnded(token + 1, true) || node.isConfirmed());
+            assertTrue(node.keepAlives.readEnded(token, true) && node.isConfirmed());
         }
         node.at(11_000);
 
@@ -73,7 +71,7 @@ class LeaseKeepAlivesTest {
             node.keepAlives.readEnded(token, !event.equals("no quorum"));
         }
 
-        assertFalse(isConfirmed());
+        assertFalse(node.isConfirmed());
         assertEquals(1, node.at(event.equals("timeout") ? 1_200 : 1_199).size());
         assertEquals(Long.MAX_VALUE, node.keepAlives.deadlineNanos());
     }
@@ -123,9 +121,5 @@ class LeaseKeepAlivesTest {
                 timeoutMillis * LeaseNode.MILLI);
         assertTrue(node.keepAlives.handles(request));
         node.keepAlives.renew(request);
-    }
-
-    private boolean isConfirmed() {
-        return node.context.outbox().takeEffects(Epoch.FIRST).stream().anyMatch(Effect.CommandDone.class::isInstance);
     }
 }

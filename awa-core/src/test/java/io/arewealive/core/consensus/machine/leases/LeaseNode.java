@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.Quorum;
 import io.arewealive.core.consensus.raft.Entry;
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftRole;
@@ -15,6 +16,7 @@ import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvKeys;
@@ -81,6 +83,11 @@ final class LeaseNode {
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
+    }
+
+    /** Returns whether a command was answered since the last call. */
+    boolean isConfirmed() {
+        return context.outbox().takeEffects(Epoch.FIRST).stream().anyMatch(Effect.CommandDone.class::isInstance);
     }
 
     long grant(String key) {

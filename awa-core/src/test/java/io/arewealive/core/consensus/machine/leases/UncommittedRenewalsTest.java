@@ -4,19 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which renewals the Raft leader confirms while the database is away. Leases are granted at 0 ms, and renewed at 1,000 ms. */
+/** Which renewals the Raft leader confirms during a database outage. Leases are granted at 0 ms, and renewed at 1,000 ms. */
 @Tag("C2")
 class UncommittedRenewalsTest {
     private static final long INDEX = 5;
@@ -91,6 +89,6 @@ class UncommittedRenewalsTest {
         node.storedByVoters = index;
         node.become(RaftRole.LEADER);
         renewals.tick();
-        return node.context.outbox().takeEffects(Epoch.FIRST).stream().anyMatch(Effect.CommandDone.class::isInstance);
+        return node.isConfirmed();
     }
 }
