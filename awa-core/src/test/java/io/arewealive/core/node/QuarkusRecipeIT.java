@@ -43,13 +43,14 @@ class QuarkusRecipeIT {
     @Test
     void jobRunsAndShutdownClosesTheNode(@TempDir Path home) throws Exception {
         try (JavaProgram application = start(home, false)) {
-            application.awaitOutput("one instance writes the report");
+            String startup = application.awaitOutput("one instance writes the report");
             application.pressEnter();
 
             assertEquals(0, application.awaitExit(), application.output());
             String output = application.output();
             assertTrue(output.contains("the node is closed"), output);
-            assertFalse(output.contains("cannot be used"), output); // the node closes before the pool
+            // The node closes before the pool. A slow first connection may cause this warning during the startup.
+            assertFalse(output.substring(startup.length()).contains("cannot be used"), output);
         }
     }
 
