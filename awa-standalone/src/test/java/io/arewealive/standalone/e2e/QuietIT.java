@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -69,7 +71,7 @@ class QuietIT {
     void showsShortStallWithoutAlert() throws Exception {
         server(3).signal("STOP");
         try {
-            awaitState(server(1), "db-3", "offline");
+            awaitRecordedLoss("db-3", server(1), server(2));
         } finally {
             server(3).signal("CONT");
         }
@@ -217,18 +219,27 @@ class QuietIT {
     private static void awaitState(LaunchedServer viewer, String name, String state) {
         await(viewer.name() + " shows " + name + " " + state)
                 .atMost(TIMEOUT)
-                .until(() -> state(viewer, name).equals(state));
+                .until(() -> status(viewer, name).state().word().equals(state));
+    }
+
+    /** Each server shows a loss as soon as it observes it, but the servers show the same time only once the leader has recorded it. */
+    private static void awaitRecordedLoss(String name, LaunchedServer one, LaunchedServer other) {
+        await("the loss of " + name + " is recorded").atMost(TIMEOUT).until(() -> {
+            NodeStatus first = status(one, name);
+            NodeStatus second = status(other, name);
+            return first.state() == NodeState.OFFLINE
+                    && second.state() == NodeState.OFFLINE
+                    && first.since().equals(second.since());
+        });
     }
 
     /** Uses a connection instead of a command, which would take longer than the stall. */
-    private static String state(LaunchedServer viewer, String name) {
+    private static NodeStatus status(LaunchedServer viewer, String name) {
         try (var server = viewer.connect()) {
             return server.status().nodes().stream()
                     .filter(node -> node.name().equals(name))
                     .findFirst()
-                    .orElseThrow()
-                    .state()
-                    .word();
+                    .orElseThrow();
         }
     }
 
