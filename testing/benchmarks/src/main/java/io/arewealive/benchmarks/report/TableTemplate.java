@@ -28,10 +28,8 @@ record TableTemplate(String text) {
         String[] subjects = placeholder.group(2).split(" / ", 2);
         BenchmarkResult result = run.result(subjects[0], placeholder.group(3));
         if (subjects.length == 2) {
-            return format(
-                    "0.00",
-                    result.median()
-                            / run.result(subjects[1], placeholder.group(3)).median());
+            BenchmarkResult reference = run.result(subjects[1], placeholder.group(3));
+            return withUnit(result.median() / reference.median(), "ratio");
         }
         return withUnit(placeholder.group(1).isEmpty() ? result.median() : result.maximum(), result.unit());
     }
@@ -40,7 +38,7 @@ record TableTemplate(String text) {
         return switch (unit) {
             case "us" -> value < 1_000 ? number(value) + " µs" : withUnit(value / 1_000, "ms");
             case "ms" -> value < 1_000 ? number(value) + " ms" : withUnit(value / 1_000, "s");
-            case "ratio" -> format("0.00", value);
+            case "ratio" -> format(value < 0.01 ? "0.000" : "0.00", value);
             case "s", "MiB" -> number(value) + " " + unit;
             default -> number(value); // the label of the row names the unit
         };

@@ -31,6 +31,7 @@ class PerformancePageTest {
                         "{\"command\":\"run --only=lead\",\"commit\":\"abc\",\"processor\":\"a CPU\"}",
                         ResultLines.format(takeover("default", 100, 125, 900), "profile", environment),
                         ResultLines.format(takeover("default", 250), "baselineProfile", environment),
+                        ResultLines.format(takeover("Hazelcast", 62_000), "peer", environment),
                         ResultLines.format(takeover("etcd tuned", 2_240), "peer", environment)));
     }
 
@@ -62,7 +63,7 @@ class PerformancePageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"max default, 900 ms", "default / etcd tuned, 0.06"})
+    @CsvSource({"max default, 900 ms", "default / etcd tuned, 0.06", "default / Hazelcast, 0.002"})
     void computesOtherFigures(String subject, String expected) throws IOException {
         assertEquals(
                 expected,
