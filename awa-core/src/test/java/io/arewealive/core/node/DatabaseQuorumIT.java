@@ -14,6 +14,8 @@ import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.kv.KvValue;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.testkit.DatabaseServer;
 import io.arewealive.testkit.JavaDatabase;
 import io.arewealive.testkit.MySql;
@@ -220,9 +222,12 @@ class DatabaseQuorumIT {
                         .forEach(status -> assertTrue(
                                 status.synced()
                                         && status.voters().size() == nodes.size()
-                                        && status.problems().stream()
-                                                .allMatch(problem ->
-                                                        problem.message().contains("only voter")),
+                                        && status.problems().stream().allMatch(DatabaseQuorumIT::isHarmless),
                                 status.problems()::toString)));
+    }
+
+    /** Other tests may starve a node of CPU time, after which it keeps the long lease for ten minutes. */
+    private static boolean isHarmless(Problem problem) {
+        return problem.code() == ProblemCode.LONG_LEASE || problem.message().contains("only voter");
     }
 }

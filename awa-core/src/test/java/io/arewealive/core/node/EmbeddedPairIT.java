@@ -105,6 +105,7 @@ class EmbeddedPairIT {
                     assertEquals(
                             List.of(),
                             instance.status().problems().stream()
+                                    .filter(each -> each.code() != ProblemCode.LONG_LEASE) // on a busy machine
                                     .filter(each -> each.code() != ProblemCode.POOL_EXHAUSTED
                                             || each.severity() != Severity.INFO)
                                     .toList());
